@@ -7,6 +7,9 @@ import java.util.function.BooleanSupplier;
 /// Liveness conditions, which must become true within bounded virtual time.
 /// A run in which one does not cannot continue.
 final class Demands {
+    /// To ask after every event would cost more than most events.
+    private static final long LOOK_NANOS = 7 * RunPlan.MILLI;
+
     private final SimulatedCluster cluster;
 
     Demands(SimulatedCluster cluster) {
@@ -14,10 +17,15 @@ final class Demands {
     }
 
     void demand(String what, long withinNanos, BooleanSupplier holds) {
-        if (!cluster.world().runUntil(holds, withinNanos))
-            throw new Unmet(
-                    what,
-                    "not within " + withinNanos / RunPlan.SECOND + " virtual seconds: " + MemberStates.of(cluster));
+        var world = cluster.world();
+        long endNanos = world.nanos() + withinNanos;
+        while (!holds.getAsBoolean()) {
+            if (world.nanos() >= endNanos)
+                throw new Unmet(
+                        what,
+                        "not within " + withinNanos / RunPlan.SECOND + " virtual seconds: " + MemberStates.of(cluster));
+            world.runFor(LOOK_NANOS);
+        }
     }
 
     /// A demand was not met.

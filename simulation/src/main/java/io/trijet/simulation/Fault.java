@@ -75,6 +75,11 @@ enum Fault {
         return this == ROT_LIVE || this == STALE_SECTOR || this == MISDIRECTED_WRITE || this == UNREADABLE_SECTOR;
     }
 
+    /// True if version 0.1.0 does not notice it, or cannot do it.
+    boolean needsNewVersion() {
+        return this == OLD_COPY || this == CHANGE_VOTERS || this == ADD_SHARD;
+    }
+
     /// True if a single voter could lose for ever what only it had.
     boolean takesOnlyCopy() {
         return isLatent() || this == ROT || this == WIPE || this == OLD_COPY;

@@ -36,7 +36,7 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--seeds", defaultValue = "20", description = "number of seeds (${DEFAULT-VALUE})")
     private int seeds = 20;
 
-    /// Nodes that leave and come again are counted twice, and a cluster has 31 in its life.
+    /// The operator wants each node to vote with a chance of one half, and in the end no more than nine.
     private static final int MOST_NODES = 15;
 
     @Option(names = "--first-seed", defaultValue = "1", description = "first seed (${DEFAULT-VALUE})")
@@ -56,6 +56,9 @@ public final class Main implements Callable<Integer> {
 
     @Option(names = "--without", split = ",", description = "kinds of faults to leave out: ${COMPLETION-CANDIDATES}")
     private Set<Fault> without = Set.of();
+
+    @Option(names = "--with", split = ",", description = "kinds of faults that every seed has, if its mode allows them")
+    private Set<Fault> with = Set.of();
 
     @Option(names = "--producers", description = "maximum number of producers")
     private @Nullable Integer producers; // picocli leaves what was not given null
@@ -123,7 +126,7 @@ public final class Main implements Callable<Integer> {
             return CommandLine.ExitCode.USAGE;
         }
         var choice = new RunOptions(
-                chosen, faultSeconds * RunPlan.SECOND, without, given(producers), given(consumers), given(nodes));
+                chosen, faultSeconds * RunPlan.SECOND, with, without, given(producers), given(consumers), given(nodes));
         long started = realNanos.getAsLong();
         if (seed != null) runAlone(seed, choice);
         else runMany(choice, started);
@@ -159,7 +162,7 @@ public final class Main implements Callable<Integer> {
             if ((i + 1) % PROGRESS_EVERY == 0)
                 err.println((i + 1) + " seeds, " + failed + " failed, " + perSecond(realNanos.getAsLong() - started));
         }
-        boolean isWhole = choice.without().isEmpty() && faultSeconds >= FAULT_SECONDS;
+        boolean isWhole = choice.with().isEmpty() && choice.without().isEmpty() && faultSeconds >= FAULT_SECONDS;
         boolean isLarge = seeds >= SEEDS_FOR_ALL_SITUATIONS && isWhole;
         for (var missing : situations.missing(choice.mode())) {
             (isLarge ? out : err).println("never met: " + missing);

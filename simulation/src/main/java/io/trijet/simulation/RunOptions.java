@@ -8,44 +8,56 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/// Settings that override what the seed would choose. `without` are kinds of faults to leave out; `producers`
-/// and `consumers` are maximum numbers; `nodes` is exact and for mode `raft`.
+/// Settings that override what the seed would choose. `with` are kinds of faults that each seed has if its mode
+/// allows them, unless they are also `without`; `producers` and `consumers` are maximum numbers; `nodes` is exact and
+/// for mode `raft`.
 record RunOptions(
         Optional<ReplicationMode> mode,
         long faultNanos,
+        Set<Fault> with,
         Set<Fault> without,
         OptionalInt producers,
         OptionalInt consumers,
         OptionalInt nodes) {
     RunOptions {
-        without =
-                Collections.unmodifiableSet(without.isEmpty() ? EnumSet.noneOf(Fault.class) : EnumSet.copyOf(without));
+        with = ordered(with);
+        without = ordered(without);
+    }
+
+    private static Set<Fault> ordered(Set<Fault> faults) {
+        return Collections.unmodifiableSet(faults.isEmpty() ? EnumSet.noneOf(Fault.class) : EnumSet.copyOf(faults));
     }
 
     static RunOptions of(Optional<ReplicationMode> mode, long faultNanos) {
         return new RunOptions(
-                mode, faultNanos, Set.of(), OptionalInt.empty(), OptionalInt.empty(), OptionalInt.empty());
+                mode, faultNanos, Set.of(), Set.of(), OptionalInt.empty(), OptionalInt.empty(), OptionalInt.empty());
+    }
+
+    RunOptions with(Fault fault) {
+        var more = EnumSet.of(fault);
+        more.addAll(with);
+        return new RunOptions(mode, faultNanos, more, without, producers, consumers, nodes);
     }
 
     RunOptions without(Fault fault) {
         var more = EnumSet.of(fault);
         more.addAll(without);
-        return new RunOptions(mode, faultNanos, more, producers, consumers, nodes);
+        return new RunOptions(mode, faultNanos, with, more, producers, consumers, nodes);
     }
 
     RunOptions withFaultNanos(long changed) {
-        return new RunOptions(mode, changed, without, producers, consumers, nodes);
+        return new RunOptions(mode, changed, with, without, producers, consumers, nodes);
     }
 
     RunOptions withProducers(int most) {
-        return new RunOptions(mode, faultNanos, without, OptionalInt.of(most), consumers, nodes);
+        return new RunOptions(mode, faultNanos, with, without, OptionalInt.of(most), consumers, nodes);
     }
 
     RunOptions withConsumers(int most) {
-        return new RunOptions(mode, faultNanos, without, producers, OptionalInt.of(most), nodes);
+        return new RunOptions(mode, faultNanos, with, without, producers, OptionalInt.of(most), nodes);
     }
 
     RunOptions withNodes(int exactly) {
-        return new RunOptions(mode, faultNanos, without, producers, consumers, OptionalInt.of(exactly));
+        return new RunOptions(mode, faultNanos, with, without, producers, consumers, OptionalInt.of(exactly));
     }
 }

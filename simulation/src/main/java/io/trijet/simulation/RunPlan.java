@@ -74,10 +74,11 @@ record RunPlan(
         var drawn = modes.get(chance.nextInt(modes.size()));
         var chosen = choice.mode().orElse(drawn);
         int usualNodes = nodes(chosen, chance);
-        var flush = chance.nextInt(6) == 0 ? FlushMode.ASYNC : FlushMode.SYNC;
+        boolean mayNotForce = choice.with().stream().allMatch(fault -> fault.fits(chosen, FlushMode.ASYNC));
+        var flush = chance.nextInt(6) == 0 && mayNotForce ? FlushMode.ASYNC : FlushMode.SYNC;
         var keeping = world.random("keeping");
         boolean isShort = keeping.nextInt(3) > 0;
-        var faults = faults(world, chosen, flush, isShort, choice.without());
+        var faults = faults(world, chosen, flush, isShort, choice);
         boolean isSmall = usualNodes < 5 && !faults.contains(Fault.CHANGE_VOTERS);
         int nodes = choice.nodes().orElseGet(() -> isSmall ? usualNodes : largerCluster(world));
         if (nodes > NodeConfig.MAX_FORMED) grow(faults);
@@ -152,7 +153,7 @@ record RunPlan(
     }
 
     private static Set<Fault> faults(
-            World world, ReplicationMode mode, FlushMode flush, boolean isShort, Set<Fault> without) {
+            World world, ReplicationMode mode, FlushMode flush, boolean isShort, RunOptions choice) {
         var chosen = EnumSet.noneOf(Fault.class);
         for (var fault : Fault.values()) {
             // One random generator per kind, so adding or removing one does not shift the others.
@@ -162,12 +163,10 @@ record RunPlan(
         if (world.random("upgrade").nextBoolean()) chosen.remove(Fault.UPGRADE);
         if (world.random("voters").nextBoolean()) chosen.remove(Fault.CHANGE_VOTERS);
         if (world.random("added").nextInt(3) > 0) chosen.remove(Fault.ADD_SHARD);
-        chosen.removeAll(without);
-        // Version 0.1.0 does not notice it.
-        if (chosen.contains(Fault.UPGRADE)) chosen.remove(Fault.OLD_COPY);
-        // Its voters do not change.
-        if (chosen.contains(Fault.UPGRADE)) chosen.remove(Fault.CHANGE_VOTERS);
-        if (chosen.contains(Fault.UPGRADE)) chosen.remove(Fault.ADD_SHARD);
+        for (var fault : choice.with()) if (fault.fits(mode, flush)) chosen.add(fault);
+        if (choice.with().stream().anyMatch(Fault::needsNewVersion)) chosen.remove(Fault.UPGRADE);
+        chosen.removeAll(choice.without());
+        if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
         // More members than a cluster was formed with are fine then.
         if (chosen.contains(Fault.CHANGE_VOTERS)) chosen.remove(Fault.OLD_CONFIG);
         // So are more shards.

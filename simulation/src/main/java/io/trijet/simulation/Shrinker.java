@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -102,13 +103,15 @@ final class Shrinker {
         choice.mode().ifPresent(mode -> all.add("--mode " + mode.name().toLowerCase(Locale.ROOT)));
         if (choice.faultNanos() != Main.FAULT_SECONDS * RunPlan.SECOND)
             all.add("--fault-seconds " + choice.faultNanos() / RunPlan.SECOND);
-        if (!choice.without().isEmpty())
-            all.add("--without "
-                    + String.join(
-                            ",", choice.without().stream().map(Fault::name).toList()));
+        if (!choice.with().isEmpty()) all.add("--with " + names(choice.with()));
+        if (!choice.without().isEmpty()) all.add("--without " + names(choice.without()));
         choice.producers().ifPresent(most -> all.add("--producers " + most));
         choice.consumers().ifPresent(most -> all.add("--consumers " + most));
         choice.nodes().ifPresent(nodes -> all.add("--nodes " + nodes));
         return all;
+    }
+
+    private static String names(Set<Fault> faults) {
+        return String.join(",", faults.stream().map(Fault::name).toList());
     }
 }

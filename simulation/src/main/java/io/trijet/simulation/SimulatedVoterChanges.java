@@ -98,7 +98,8 @@ final class SimulatedVoterChanges {
 
     /// Of any node, which passes it on.
     private void ask() {
-        var members = cluster.members();
+        var members =
+                cluster.members().stream().filter(member -> !member.isAbsent()).toList();
         members.get(chance.nextInt(members.size())).broker().ifPresent(this::ask);
     }
 

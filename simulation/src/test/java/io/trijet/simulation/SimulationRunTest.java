@@ -90,4 +90,16 @@ final class SimulationRunTest {
         assertThat(larger.nodes()).isEqualTo(7);
         assertThat(larger).usingRecursiveComparison().ignoringFields("nodes").isEqualTo(drawn);
     }
+
+    @Test
+    void every_seed_has_the_faults_that_are_asked_for_and_others_as_before() {
+        var choice =
+                RunOptions.of(Optional.of(ReplicationMode.RAFT), FAULT_NANOS).with(Fault.CHANGE_VOTERS);
+        var faults = LongStream.range(0, 100)
+                .mapToObj(seed -> RunPlan.draw(new World(seed), choice).faults())
+                .toList();
+        assertThat(faults).allMatch(some -> some.contains(Fault.CHANGE_VOTERS) && !some.contains(Fault.UPGRADE));
+        assertThat(faults).anyMatch(some -> some.contains(Fault.KILL)).anyMatch(some -> !some.contains(Fault.KILL));
+        assertThat(Shrinker.options(choice)).contains("--with CHANGE_VOTERS");
+    }
 }
