@@ -10,8 +10,8 @@ final class Candidate implements RoleState {
     private final boolean isReal;
     private final long term;
     private final boolean leaderIsGone;
-    /// A bit for each member that granted its vote, this one included.
-    private int granted;
+    /// The members that granted their votes, this one included.
+    private MemberSet granted;
 
     private long deadlineNanos;
 
@@ -20,7 +20,7 @@ final class Candidate implements RoleState {
         this.isReal = isReal;
         this.term = term;
         this.leaderIsGone = leaderIsGone;
-        this.granted = 1 << member.self();
+        this.granted = MemberSet.of(member.self());
         // A real vote takes a disk write, and after a promised majority it is worth waiting for.
         this.deadlineNanos = member.after(
                 isReal ? member.timeouts().election() : member.config().retry());
@@ -51,12 +51,12 @@ final class Candidate implements RoleState {
     }
 
     boolean hasYesOf(int other) {
-        return Quorum.contains(granted, other);
+        return granted.contains(other);
     }
 
     /// Adds a granted vote. True if that makes a majority.
     boolean onYes(int from) {
-        granted |= 1 << from;
+        granted = granted.with(from);
         return isWon();
     }
 

@@ -145,7 +145,7 @@ public final class Consensus {
     /// `wanted` vote. Empty if none is due, or none may be appended yet. Its `end` is that of the record:
     /// `Event.Configured` says it. A change that is under way goes on with whoever leads, whatever is wanted. A
     /// leader that is left out leads until somebody else does, and should hand over once that is committed.
-    public Optional<VotingConfiguration> towards(int wanted) {
+    public Optional<VotingConfiguration> towards(MemberSet wanted) {
         return member.roleState() instanceof Leader leader ? leader.towards(wanted) : Optional.empty();
     }
 

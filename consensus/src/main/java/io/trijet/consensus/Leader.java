@@ -17,8 +17,8 @@ final class Leader implements RoleState {
     private final long[] positions;
     /// This member's clock when it sent the newest message that each member has answered in this term.
     private final long[] echoes;
-    /// A bit for each member that counts as a voter; always set for this one.
-    private int counting;
+    /// The members that count as voters; always this one.
+    private MemberSet counting;
 
     private long openedEnd = NOT_OPENED;
     private final ReadIndexQueue reads;
@@ -29,7 +29,7 @@ final class Leader implements RoleState {
         this.sinceNanos = member.nowNanos();
         this.positions = new long[VotingConfiguration.MAX_NUMBERS];
         this.echoes = new long[VotingConfiguration.MAX_NUMBERS];
-        this.counting = 1 << member.self();
+        this.counting = MemberSet.of(member.self());
         this.reads = new ReadIndexQueue(member);
         Arrays.fill(echoes, Long.MIN_VALUE);
         echoes[member.self()] = Long.MAX_VALUE;
@@ -53,7 +53,7 @@ final class Leader implements RoleState {
         // A value from the wire must not lie in the future.
         echoes[from] = Math.max(echoes[from], Math.min(told.echoNanos(), member.nowNanos()));
         if (echoes[from] > sinceNanos) member.timeouts().awake();
-        counting = told.counts() ? counting | 1 << from : counting & ~(1 << from);
+        counting = told.counts() ? counting.with(from) : counting.without(from);
         commit();
         if (transfer.isPresent()) handOver(transfer.get());
     }
@@ -82,7 +82,7 @@ final class Leader implements RoleState {
 
     /// What to append now on the way to `wanted`. One step at a time: nothing while the configuration in force may
     /// still be taken back, or one of an earlier leader come to light.
-    Optional<VotingConfiguration> towards(int wanted) {
+    Optional<VotingConfiguration> towards(MemberSet wanted) {
         var now = member.configuration();
         var next = now.towards(wanted);
         boolean isSettled = isOpen() && now.end() <= member.committed();
@@ -96,7 +96,7 @@ final class Leader implements RoleState {
         boolean isHeard = heardNanos != Long.MIN_VALUE
                 && heardNanos > member.nowNanos() - member.config().minElectionNanos();
         if (to == member.self()) refuseTransfer("this member leads already");
-        else if (!Quorum.contains(counting & member.configuration().all(), to))
+        else if (!counting.contains(to) || !member.configuration().contains(to))
             refuseTransfer("member " + to + " does not count as a voter");
         else if (!isHeard) refuseTransfer("member " + to + " has not answered lately");
         else {

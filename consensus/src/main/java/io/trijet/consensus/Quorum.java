@@ -11,32 +11,26 @@ final class Quorum {
         return members / 2 + 1;
     }
 
-    /// `granted` has a bit for each member that granted its vote.
-    static boolean isMajority(int granted, int voters) {
-        return Integer.bitCount(granted & voters) >= majority(Integer.bitCount(voters));
+    static boolean isMajority(MemberSet granted, MemberSet voters) {
+        return voters.countIn(granted) >= majority(voters.size());
     }
 
     /// The highest value that a majority of `voters` has reached; `Long.MIN_VALUE` if those that count are no
-    /// majority. `values` has one for each member's number, `counting` a bit for each member that counts.
-    static long reached(long[] values, int counting, int voters) {
-        int majority = majority(Integer.bitCount(voters));
-        int reporting = counting & voters;
+    /// majority. `values` has one for each member's number.
+    static long reached(long[] values, MemberSet counting, MemberSet voters) {
+        int majority = majority(voters.size());
         long found = Long.MIN_VALUE;
-        for (int left = reporting; left != 0; left &= left - 1) {
-            long value = values[Integer.numberOfTrailingZeros(left)];
-            if (value > found && countOf(values, reporting, value) >= majority) found = value;
+        for (int i = 0; i < voters.size(); i++) {
+            long value = values[voters.at(i)];
+            if (value > found && countOf(values, counting, voters, value) >= majority) found = value;
         }
         return found;
     }
 
-    private static int countOf(long[] values, int reporting, long least) {
+    private static int countOf(long[] values, MemberSet counting, MemberSet voters, long least) {
         int count = 0;
-        for (int left = reporting; left != 0; left &= left - 1)
-            if (values[Integer.numberOfTrailingZeros(left)] >= least) count++;
+        for (int i = 0; i < voters.size(); i++)
+            if (values[voters.at(i)] >= least && counting.contains(voters.at(i))) count++;
         return count;
-    }
-
-    static boolean contains(int set, int member) {
-        return (set & 1 << member) != 0;
     }
 }

@@ -145,8 +145,7 @@ final class RaftMember {
     }
 
     private void sendToOthers(RaftMessage message) {
-        int others = configuration.all() & ~(1 << self());
-        for (int left = others; left != 0; left &= left - 1) send(Integer.numberOfTrailingZeros(left), message);
+        configuration.all().without(self()).stream().forEach(other -> send(other, message));
     }
 
     List<Effect> takeEffects() {
@@ -295,7 +294,7 @@ final class RaftMember {
 
     void lead() {
         knowLeader(self());
-        int majority = Quorum.majority(Integer.bitCount(configuration.next()));
+        int majority = Quorum.majority(configuration.next().size());
         change(new Leader(this), "a majority of " + majority + " voted for it");
     }
 

@@ -49,7 +49,7 @@ final class ConsensusTest {
         assertThat(member(8, 9, false).term()).isZero();
         assertThatThrownBy(() -> member(0, 10, false)).hasMessage("a group must have 1 to 9 voters, was 10");
         assertThatThrownBy(() -> member(0, 0, false)).hasMessage("a group must have 1 to 9 voters, was 0");
-        assertThatThrownBy(() -> member(31, 3, false)).hasMessage("a member's number must be 0 to 30, was 31");
+        assertThatThrownBy(() -> member(128, 3, false)).hasMessage("a member's number must be 0 to 127, was 128");
     }
 
     @Test
@@ -69,7 +69,7 @@ final class ConsensusTest {
 
     @Test
     void voters_change_one_safe_step_after_the_other() {
-        int wanted = 0b1011;
+        var wanted = MemberSet.of(0, 1, 3);
         var leader = member(0, 3, true);
         leader.step(0, new Event.Eligible(true));
         leader.step(leader.deadlineNanos(), new Event.DeadlinePassed());
@@ -82,7 +82,7 @@ final class ConsensusTest {
 
         reach(leader, now, 10, 1);
         var both = leader.towards(wanted).orElseThrow();
-        assertThat(both).isEqualTo(new VotingConfiguration(0b111, wanted, 0));
+        assertThat(both).isEqualTo(new VotingConfiguration(MemberSet.of(0, 1, 2), wanted, 0));
         leader.step(now, new Event.LogEndsAt(new LogEnd(1, 20)));
         leader.step(now, new Event.Configured(both.endingAt(20)));
         assertThat(leader.towards(wanted)).as("the first step is not safe").isEmpty();
@@ -93,7 +93,9 @@ final class ConsensusTest {
 
         reach(leader, now, 20, 3);
         assertThat(leader.towards(wanted)).contains(VotingConfiguration.of(wanted, 0));
-        assertThat(leader.towards(0b111)).as("taken back").contains(VotingConfiguration.of(0b111, 0));
+        assertThat(leader.towards(MemberSet.of(0, 1, 2)))
+                .as("taken back")
+                .contains(VotingConfiguration.of(MemberSet.of(0, 1, 2), 0));
     }
 
     /// It may be a voter by a record that only the candidate has, and then nobody is elected without it.

@@ -80,14 +80,13 @@ final class Invariants {
         if (ModelMember.termOf(member.log.get(position - 1)) != term)
             fail("C6: n" + member.number + " commits " + position + " of " + member.log + " in term " + term);
         var prefix = member.log.subList(0, position);
-        int holders = shard.stream()
+        var holders = MemberSet.of(shard.stream()
                 .filter(other -> other.isStranger || holds(other, prefix))
-                .mapToInt(other -> 1 << other.number)
-                .sum();
+                .mapToInt(other -> other.number));
         var configuration = member.core().configuration();
         if (!configuration.isMajority(holders))
-            fail("C6: n" + member.number + " commits " + prefix + " that only the disks "
-                    + Integer.toBinaryString(holders) + " of " + configuration + " hold");
+            fail("C6: n" + member.number + " commits " + prefix + " that only the disks " + holders + " of "
+                    + configuration + " hold");
         for (int i = 0; i < position; i++) {
             if (i == committed.size()) {
                 committed.add(prefix.get(i));

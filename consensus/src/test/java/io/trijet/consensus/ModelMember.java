@@ -125,14 +125,14 @@ final class ModelMember {
 
     /// As leader: one step towards these voters, if one is due. One that was left out hands over first.
     boolean change(int wanted) {
-        int voters = core().configuration().all();
-        boolean isLeftOut = !Quorum.contains(voters, number);
-        if (isLeftOut) step(new Event.Transfer(Integer.numberOfTrailingZeros(voters)));
-        var next = leads() ? core().towards(wanted) : Optional.<VotingConfiguration>empty();
+        var voters = core().configuration().all();
+        boolean isLeftOut = !voters.contains(number);
+        if (isLeftOut) step(new Event.Transfer(voters.at(0)));
+        var next = leads() ? core().towards(MemberSet.ofBits(wanted)) : Optional.<VotingConfiguration>empty();
         if (next.isEmpty()) return false;
         log.add(core().term()
-                | (long) next.get().voters() << 16
-                | (long) next.get().next() << 32);
+                | next.get().voters().bits().longValueExact() << 16
+                | next.get().next().bits().longValueExact() << 32);
         step(new Event.LogEndsAt(last()));
         configure();
         if (writesThrough) persist();
@@ -144,7 +144,8 @@ final class ModelMember {
         for (int i = log.size(); i > 0; i--) {
             long record = log.get(i - 1);
             if (record >>> 16 != 0)
-                return new VotingConfiguration((int) (record >>> 16) & 0xFFFF, (int) (record >>> 32), i);
+                return new VotingConfiguration(
+                        MemberSet.ofBits(record >>> 16 & 0xFFFF), MemberSet.ofBits(record >>> 32), i);
         }
         return initial;
     }

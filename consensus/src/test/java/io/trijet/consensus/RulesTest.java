@@ -95,7 +95,7 @@ final class RulesTest {
                         .toArray())
                 .toArray();
         int set = Integer.parseInt(new StringBuilder(counting).reverse().toString(), 2);
-        long reached = Quorum.reached(positions, set, (1 << positions.length) - 1);
+        long reached = Quorum.reached(positions, MemberSet.ofBits(set), MemberSet.first(positions.length));
         assertThat(reached == Long.MIN_VALUE ? "none" : Long.toString(reached)).isEqualTo(expected);
     }
 
@@ -105,12 +105,12 @@ final class RulesTest {
         for (int i = 0; i < 20_000; i++) {
             long[] values = chance.longs(1 + chance.nextInt(VotingConfiguration.MAX_VOTERS), 0, 6)
                     .toArray();
-            int counting = chance.nextInt(1 << values.length);
+            var counting = MemberSet.ofBits(chance.nextInt(1 << values.length));
             long[] sorted = values.clone();
-            for (int j = 0; j < sorted.length; j++) if (!Quorum.contains(counting, j)) sorted[j] = Long.MIN_VALUE;
+            for (int j = 0; j < sorted.length; j++) if (!counting.contains(j)) sorted[j] = Long.MIN_VALUE;
             Arrays.sort(sorted);
             long expected = sorted[sorted.length - Quorum.majority(sorted.length)];
-            assertThat(Quorum.reached(values, counting, (1 << values.length) - 1))
+            assertThat(Quorum.reached(values, counting, MemberSet.first(values.length)))
                     .isEqualTo(expected);
         }
     }
@@ -119,8 +119,9 @@ final class RulesTest {
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4", "8, 5", "9, 5"})
     void a_majority_is_more_than_half(int members, int expected) {
         assertThat(Quorum.majority(members)).isEqualTo(expected);
-        assertThat(Quorum.isMajority((1 << expected) - 1, (1 << members) - 1)).isTrue();
-        assertThat(Quorum.isMajority((1 << (expected - 1)) - 1, (1 << members) - 1))
+        assertThat(Quorum.isMajority(MemberSet.first(expected), MemberSet.first(members)))
+                .isTrue();
+        assertThat(Quorum.isMajority(MemberSet.first(expected - 1), MemberSet.first(members)))
                 .isFalse();
     }
 

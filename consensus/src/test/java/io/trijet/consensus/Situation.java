@@ -104,7 +104,7 @@ final class Situation {
         // Members are alike: whoever is elected first is member 0.
         if (invariants.leaders.isEmpty() && member.number > 0) return;
         for (int voters = 1; voters < 1 << bounds.members(); voters++)
-            if (!Quorum.contains(voters, member.number)) actions.add(new Action.Elect(member.number, voters));
+            if (!MemberSet.ofBits(voters).contains(member.number)) actions.add(new Action.Elect(member.number, voters));
     }
 
     private void addAsLeader(List<Action> actions, ModelMember leader) {
@@ -112,7 +112,8 @@ final class Situation {
         if (leader.log.size() < bounds.records()) {
             actions.add(new Action.Append(leader.number));
             for (int wish : bounds.wishes())
-                if (leader.core().towards(wish).isPresent()) actions.add(new Action.Change(leader.number, wish));
+                if (leader.core().towards(MemberSet.ofBits(wish)).isPresent())
+                    actions.add(new Action.Change(leader.number, wish));
         }
         if (leader.persisted < leader.log.size()) actions.add(new Action.Flush(leader.number));
         int end = leader.log.size();
@@ -159,7 +160,7 @@ final class Situation {
         var asked = List.copyOf(candidate.outbox);
         candidate.outbox.clear();
         for (var letter : asked) {
-            if (!matters(letter) || !Quorum.contains(voters, letter.to())) continue;
+            if (!matters(letter) || !MemberSet.ofBits(voters).contains(letter.to())) continue;
             deliver(letter);
             var voter = shard.get(letter.to());
             var answers = List.copyOf(voter.outbox);

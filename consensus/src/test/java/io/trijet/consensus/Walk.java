@@ -263,7 +263,7 @@ final class Walk {
         if (!leader.core()
                 .configuration()
                 .equals(VotingConfiguration.of(
-                        wanted, leader.core().configuration().end())))
+                        MemberSet.ofBits(wanted), leader.core().configuration().end())))
             fail("L3: the voters are " + leader.core().configuration() + ", not " + Integer.toBinaryString(wanted));
         for (var member : shard) {
             if (!member.log.equals(leader.log)) fail("L2: n" + member.number + " has not what the leader has");

@@ -4,8 +4,10 @@ package io.trijet.replication;
 import io.trijet.environment.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -29,6 +31,7 @@ public final class Membership {
     private final String directoryId;
     private final SequencedMap<NodeId, String> initialMembers;
     private List<Optional<NodeId>> numbered;
+    private Map<NodeId, Integer> numbers;
     private List<NodeId> members;
     private List<NodeId> others;
     private NodeId configuredLeader;
@@ -45,6 +48,7 @@ public final class Membership {
         this.directoryId = directoryId;
         this.initialMembers = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(new TreeMap<>(initialMembers)));
         this.numbered = List.copyOf(numbered);
+        this.numbers = numbers(numbered);
         this.members = present(numbered);
         this.others = without(self, members);
         this.configuredLeader = configuredLeader;
@@ -85,6 +89,14 @@ public final class Membership {
         return numbered.stream().flatMap(Optional::stream).toList();
     }
 
+    private static Map<NodeId, Integer> numbers(List<Optional<NodeId>> numbered) {
+        var numbers = new HashMap<NodeId, Integer>();
+        for (int number = 0; number < numbered.size(); number++)
+            if (numbered.get(number).isPresent())
+                numbers.put(numbered.get(number).get(), number);
+        return numbers;
+    }
+
     private static List<NodeId> without(NodeId one, List<NodeId> members) {
         return members.stream().filter(member -> !member.equals(one)).toList();
     }
@@ -114,6 +126,7 @@ public final class Membership {
     /// Members came or left, this one not: the list only grows at its end. On the lane.
     public void become(List<Optional<NodeId>> changed, NodeId leader) {
         numbered = List.copyOf(changed);
+        numbers = numbers(changed);
         members = present(changed);
         others = without(self, members);
         configuredLeader = leader;
@@ -153,7 +166,7 @@ public final class Membership {
 
     /// -1 for a stranger, and for one that has left.
     public int numberOf(NodeId member) {
-        return numbered.indexOf(Optional.of(member));
+        return numbers.getOrDefault(member, -1);
     }
 
     /// Empty if no member has the number.

@@ -16,8 +16,8 @@ import java.util.Set;
 
 /// Decides whether one list of a cluster's nodes may follow another. Pure.
 public final class NodeListRule {
-    /// Each member of a shard has a small file with them.
-    private static final int MOST_NAME_CHARS = 1_900;
+    /// Each member of a shard has them twice in a file of one page.
+    private static final int MOST_NAME_CHARS = 1_700;
 
     private NodeListRule() {}
 
@@ -125,12 +125,15 @@ public final class NodeListRule {
         if (next.nodes().size() > NodeConfig.MAX_MEMBERS)
             return Optional.of("a cluster can have " + NodeConfig.MAX_MEMBERS
                     + " nodes in its life, and this one had them: replace a node under its own name");
-        int names = next.nodes().stream()
+        int names = next.present().stream()
                 .mapToInt(listed -> listed.node().name().length())
                 .sum();
         if (names > MOST_NAME_CHARS)
-            return Optional.of("the names of all nodes, also of those that have left, have " + names
-                    + " characters, and at most " + MOST_NAME_CHARS + " are possible: choose shorter ones");
+            return Optional.of("the names of all nodes have " + names + " characters, and at most " + MOST_NAME_CHARS
+                    + " are possible: choose shorter ones");
+        if (next.toString().length() > NodeList.MAX_CHARS)
+            return Optional.of("names, addresses and racks of all nodes, also of those that have left, have more than "
+                    + NodeList.MAX_CHARS + " characters: choose shorter ones");
         var seen = new HashSet<NodeId>();
         for (var listed : next.present())
             if (!seen.add(listed.node())) return Optional.of("there is a node " + listed.node() + " already");

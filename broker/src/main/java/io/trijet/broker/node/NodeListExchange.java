@@ -18,8 +18,6 @@ final class NodeListExchange implements Feature {
     /// No shard can have this name.
     private static final String CHANNEL = "cluster nodes";
 
-    private static final int LONGEST = 16_384;
-
     private final ShardContext context;
     private final KnownNodes nodes;
     private final Network network;
@@ -44,7 +42,7 @@ final class NodeListExchange implements Feature {
         @Override
         public void received(NodeId from, MemorySegment message) {
             try {
-                if (message.byteSize() > LONGEST) throw new IllegalArgumentException("too long");
+                if (message.byteSize() > 2L * NodeList.MAX_CHARS) throw new IllegalArgumentException("too long");
                 var text = new String(message.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
                 nodes.tell(NodeList.parse(text));
             } catch (IllegalArgumentException _) {

@@ -74,8 +74,19 @@ final class NodeListRuleTest {
 
     @Test
     void a_cluster_has_so_many_nodes_in_its_life_only() {
-        var gone = IntStream.range(3, 31).mapToObj(node -> " x" + node).collect(Collectors.joining());
-        assertThat(objection("v0 v1 v2" + gone, "v0 v1 v2" + gone + " v31")).contains("31 nodes in its life");
+        var gone = IntStream.range(3, 127).mapToObj(node -> " x" + node).collect(Collectors.joining());
+        assertThat(objection("v0 v1 v2" + gone, "v0 v1 v2" + gone + " v127")).isEmpty();
+        assertThat(objection("v0 v1 v2" + gone, "v0 v1 v2" + gone + " v127 v128"))
+                .contains("128 nodes in its life");
+    }
+
+    @Test
+    void names_and_addresses_must_fit_into_files_and_messages() {
+        assertThat(objection("v0 v1 v2", "v0 v1 v2 v" + "3".repeat(1_693))).isEmpty();
+        assertThat(objection("v0 v1 v2", "v0 v1 v2 v" + "3".repeat(1_694))).contains("at most 1700 are possible");
+        var gone = "v0 v1 v2" + (" x" + "3".repeat(300)).repeat(96);
+        assertThat(objection(gone, gone + " v4")).isEmpty();
+        assertThat(objection(gone, gone + " v" + "4".repeat(100))).contains("more than 30000 characters");
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.election;
 
+import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.Disk;
 import io.trijet.environment.NodeId;
@@ -71,8 +72,7 @@ public final class ConfigurationHistory {
             int voters = Math.min(membership.members().size(), VotingConfiguration.MAX_VOTERS);
             return new LoggedConfiguration(0, VotingConfiguration.ofFirst(voters), List.of());
         }
-        int voters = 0;
-        for (var member : formed) voters |= 1 << membership.numberOf(member);
+        var voters = MemberSet.of(formed.stream().mapToInt(membership::numberOf));
         return new LoggedConfiguration(0, VotingConfiguration.of(voters, 0), membership.names());
     }
 
@@ -120,9 +120,9 @@ public final class ConfigurationHistory {
         return new VotersView(members(voting.voters()), voting.isJoint() ? members(voting.next()) : Set.of());
     }
 
-    private Set<NodeId> members(int numbers) {
+    private Set<NodeId> members(MemberSet numbers) {
         return membership.members().stream()
-                .filter(member -> (numbers & 1 << membership.numberOf(member)) != 0)
+                .filter(member -> numbers.contains(membership.numberOf(member)))
                 .collect(Collectors.toUnmodifiableSet());
     }
 

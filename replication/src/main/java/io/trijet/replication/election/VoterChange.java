@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.election;
 
+import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Membership;
@@ -28,35 +29,29 @@ public final class VoterChange {
         this.wanted = wanted;
     }
 
-    /// The set of voters to go to, as a bit for each number; those of `now` if they are to stay.
-    public int target(LeaderRole leading, VotingConfiguration now) {
-        var nodes = wanted.wanted();
-        if (now.isJoint()) return numbers(nodes) == now.voters() ? now.voters() : now.next();
-        int target = numbers(nodes);
-        boolean isWorthIt = Integer.bitCount(target) != TOO_FEW_TO_GAIN;
-        return target != 0 && isWorthIt && areReady(leading, now, target) ? target : now.voters();
+    /// The voters to go to; those of `now` if they are to stay.
+    public MemberSet target(LeaderRole leading, VotingConfiguration now) {
+        var target = numbers(wanted.wanted());
+        if (now.isJoint()) return target.equals(now.voters()) ? now.voters() : now.next();
+        boolean isWorthIt = !target.isEmpty() && target.size() != TOO_FEW_TO_GAIN;
+        return isWorthIt && areReady(leading, now, target) ? target : now.voters();
     }
 
-    private int numbers(Set<NodeId> nodes) {
-        int numbers = 0;
-        for (var node : nodes) {
-            int number = membership.numberOf(node);
-            // This node has not heard of it yet.
-            if (number < 0) return 0;
-            numbers |= 1 << number;
-        }
-        return numbers;
+    /// None if this node has not heard of one of them yet.
+    private MemberSet numbers(Set<NodeId> nodes) {
+        int[] numbers = nodes.stream().mapToInt(membership::numberOf).toArray();
+        for (int number : numbers) if (number < 0) return MemberSet.NONE;
+        return MemberSet.of(numbers);
     }
 
-    private boolean areReady(LeaderRole leading, VotingConfiguration now, int target) {
+    private boolean areReady(LeaderRole leading, VotingConfiguration now, MemberSet target) {
         int ready = 0;
-        for (int number = 0; number < VotingConfiguration.MAX_NUMBERS; number++) {
-            if ((target & 1 << number) == 0) continue;
-            var member = membership.member(number);
+        for (int i = 0; i < target.size(); i++) {
+            var member = membership.member(target.at(i));
             if (member.isPresent() && isReady(leading, member.get())) ready++;
-            else if (!now.contains(number)) return false;
+            else if (!now.contains(target.at(i))) return false;
         }
-        return ready > Integer.bitCount(target) / 2;
+        return ready > target.size() / 2;
     }
 
     private boolean isReady(LeaderRole leading, NodeId member) {

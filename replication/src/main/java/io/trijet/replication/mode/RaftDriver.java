@@ -6,6 +6,7 @@ import io.trijet.consensus.Effect;
 import io.trijet.consensus.Event;
 import io.trijet.consensus.HardState;
 import io.trijet.consensus.LogEnd;
+import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.RaftRole;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Lane;
@@ -151,7 +152,7 @@ final class RaftDriver {
     }
 
     /// As leader: appends the next step towards these voters, if one is due. True if it did.
-    boolean changeVoters(int wanted) throws IOException {
+    boolean changeVoters(MemberSet wanted) throws IOException {
         var next = core.towards(wanted);
         if (next.isEmpty()) return false;
         var record = configurations.proposal(core.term(), next.get());

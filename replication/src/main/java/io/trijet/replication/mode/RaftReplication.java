@@ -2,6 +2,7 @@
 package io.trijet.replication.mode;
 
 import io.trijet.consensus.Event;
+import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
@@ -316,12 +317,9 @@ final class RaftReplication extends ReplicatedMember {
         boolean isFounder =
                 Objects.equals(founders.get(own), parts.channel().identity().directoryId());
         if (!isFounder || remembersAll()) return;
-        int voters = 0;
         var directoryIds = new ArrayList<>(Collections.nCopies(founders.lastKey() + 1, ""));
-        for (var founder : founders.entrySet()) {
-            voters |= 1 << founder.getKey();
-            directoryIds.set(founder.getKey(), founder.getValue());
-        }
+        founders.forEach(directoryIds::set);
+        var voters = MemberSet.of(founders.keySet().stream().mapToInt(Integer::intValue));
         admission.learn(new Voters(0, directoryIds));
         var voting = VotingConfiguration.of(voters, 0);
         onVotersTold(new LoggedConfiguration(0, voting, membership.names()));

@@ -96,7 +96,7 @@ public final class RollbackDetector {
         if (remembered.isPresent()) compare(from, remembered.get());
         boolean isFirst = compared.add(from);
         if (isFirst) tell(from);
-        if (compared.containsAll(membership.others())) runs.endAcceptance();
+        if (runs.acceptsLoss() && compared.containsAll(membership.others())) runs.endAcceptance();
         known.save(parts.lane(), parts.local()::fail);
     }
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.wire;
 
+import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.replication.Membership;
 import java.lang.foreign.MemorySegment;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,13 +17,17 @@ import java.util.List;
 /// There are none while this member does not know who votes.
 ///
 /// ```
-///  in the log:                          voters 4, next 4, count 1, names …
+///  in the log:                          voters (a set), next (a set), count 1, names …
 ///  on disk and to others, before that:  term 8, end 8
+///  a set:                               4 for each 31 numbers, a bit for each; the highest bit says that more follow
 /// ```
 public record LoggedConfiguration(long term, VotingConfiguration voting, List<String> names) {
+    private static final int WORD_NUMBERS = Integer.SIZE - 1;
+    private static final int MOST_WORDS = Math.ceilDiv(VotingConfiguration.MAX_NUMBERS, WORD_NUMBERS);
+
     /// The longest encoding.
     public static final int MAX_BYTES =
-            2 * Long.BYTES + 2 * Integer.BYTES + 1 + Voters.MAX_COUNT * (2 + Membership.MAX_NAME_BYTES);
+            2 * Long.BYTES + 2 * MOST_WORDS * Integer.BYTES + 1 + Voters.MAX_COUNT * (2 + Membership.MAX_NAME_BYTES);
 
     public LoggedConfiguration {
         names = List.copyOf(names);
@@ -42,7 +48,9 @@ public record LoggedConfiguration(long term, VotingConfiguration voting, List<St
     }
 
     private BigEndianWriter writePayload(BigEndianWriter to) {
-        to.putInt(voting.voters()).putInt(voting.next()).putByte(names.size());
+        write(voting.voters(), to);
+        write(voting.next(), to);
+        to.putByte(names.size());
         for (var name : names) to.putText(name);
         return to;
     }
@@ -63,8 +71,8 @@ public record LoggedConfiguration(long term, VotingConfiguration voting, List<St
 
     private static LoggedConfiguration read(long term, long end, BigEndianReader from)
             throws MalformedMemberMessageException {
-        int voters = from.getInt();
-        int next = from.getInt();
+        var voters = readSet(from);
+        var next = readSet(from);
         int count = from.getByte();
         if (count > Voters.MAX_COUNT) throw new MalformedMemberMessageException(count + " members");
         var names = new ArrayList<String>(count);
@@ -74,5 +82,22 @@ public record LoggedConfiguration(long term, VotingConfiguration voting, List<St
         } catch (IllegalArgumentException e) {
             throw new MalformedMemberMessageException(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static void write(MemberSet set, BigEndianWriter to) {
+        for (var left = set.bits(); left.signum() > 0; left = left.shiftRight(WORD_NUMBERS)) {
+            int more = left.bitLength() > WORD_NUMBERS ? Integer.MIN_VALUE : 0;
+            to.putInt((left.intValue() & Integer.MAX_VALUE) | more);
+        }
+    }
+
+    private static MemberSet readSet(BigEndianReader from) throws MalformedMemberMessageException {
+        var bits = BigInteger.ZERO;
+        for (int i = 0; i < MOST_WORDS; i++) {
+            int word = from.getInt();
+            bits = bits.or(BigInteger.valueOf(word & Integer.MAX_VALUE).shiftLeft(i * WORD_NUMBERS));
+            if (word >= 0) return MemberSet.ofBits(bits);
+        }
+        throw new MalformedMemberMessageException("a set of more than " + MOST_WORDS * WORD_NUMBERS + " numbers");
     }
 }

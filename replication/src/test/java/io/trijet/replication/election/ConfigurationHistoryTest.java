@@ -4,6 +4,7 @@ package io.trijet.replication.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Membership;
@@ -11,6 +12,7 @@ import io.trijet.replication.wire.LoggedConfiguration;
 import io.trijet.world.SimulatedDisk;
 import io.trijet.world.World;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,7 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ConfigurationHistoryTest {
-    private static final VotingConfiguration BOTH = new VotingConfiguration(0b111, 0b1011, 0);
+    private static final VotingConfiguration BOTH =
+            new VotingConfiguration(MemberSet.of(0, 1, 2), MemberSet.of(0, 1, 3), 0);
 
     private final SimulatedDisk disk = new SimulatedDisk(new World(1));
 
@@ -56,7 +59,7 @@ final class ConfigurationHistoryTest {
         assertThat(history.cutTo(150)).isTrue();
         assertThat(history.voting()).isEqualTo(VotingConfiguration.ofFirst(3));
 
-        var settled = VotingConfiguration.of(0b1011, 300);
+        var settled = VotingConfiguration.of(MemberSet.of(0, 1, 3), 300);
         assertThat(history.learn(new LoggedConfiguration(3, settled, List.of("n0", "n1", "n2", "n3"))))
                 .isTrue();
         history.appended(history.proposal(2, BOTH), 200);
@@ -68,7 +71,7 @@ final class ConfigurationHistoryTest {
     @Test
     void it_goes_on_without_those_that_the_cluster_began_with() throws IOException {
         var history = open(100);
-        var others = VotingConfiguration.of(0b1100, 200);
+        var others = VotingConfiguration.of(MemberSet.of(2, 3), 200);
         history.appended(history.proposal(2, others), 200);
         var left = Membership.numbered(
                 "c1",
@@ -91,7 +94,7 @@ final class ConfigurationHistoryTest {
         ConfigurationHistory.beginAt(disk, own, 7, 500);
         var history = open(500);
         assertThat(history.voting()).isEqualTo(VotingConfiguration.ofFirst(4).endingAt(500));
-        var theirs = new LoggedConfiguration(7, VotingConfiguration.of(0b11, 0), List.of("a", "b"));
+        var theirs = new LoggedConfiguration(7, VotingConfiguration.of(MemberSet.of(0, 1), 0), List.of("a", "b"));
         history.appended(theirs, 500);
         assertThat(history.voting()).isEqualTo(VotingConfiguration.ofFirst(4).endingAt(500));
         history.appended(history.proposal(8, BOTH), 600);
@@ -105,5 +108,17 @@ final class ConfigurationHistoryTest {
         var other = membership("n0", "n2", "n1", "n3");
         assertThatThrownBy(() -> new ConfigurationHistory(disk, other, 200))
                 .hasMessageContaining("write 'members' in the order that the other nodes have");
+    }
+
+    @Test
+    void the_file_has_room_for_a_change_in_the_largest_cluster() throws IOException {
+        var names = new ArrayList<>(List.of("n0", "n1", "n2", "n3"));
+        while (names.size() < VotingConfiguration.MAX_NUMBERS) names.add("n".repeat(names.size() < 84 ? 14 : 13));
+        assertThat(String.join("", names)).hasSize(1_700);
+        var both = new VotingConfiguration(MemberSet.of(0, 31, 126), MemberSet.of(30, 62, 127), 0);
+        var history = open(0);
+        history.appended(new LoggedConfiguration(1, both, names), 100);
+        history.appended(new LoggedConfiguration(1, both, names), 200);
+        assertThat(open(200).voting()).isEqualTo(both.endingAt(200));
     }
 }

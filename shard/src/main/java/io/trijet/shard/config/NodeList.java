@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.config;
 
+import io.trijet.consensus.MemberSet;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /// The nodes of a cluster, as its log says it once they have changed: in the order of their numbers, which are
 /// never given again. `number` counts the changes; 0 is the list of a cluster that nobody changed, and is empty.
@@ -24,6 +26,9 @@ import java.util.TreeSet;
 public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, Placement placement) {
     /// Nobody ever changed it: the nodes are those that the cluster was formed with.
     public static final NodeList AS_FORMED = new NodeList(0, List.of(), List.of(), Placement.EVERYWHERE);
+
+    /// Of its text, which members send each other in one message, or in one field of a request.
+    public static final int MAX_CHARS = 30_000;
 
     public NodeList {
         nodes = List.copyOf(nodes);
@@ -161,16 +166,25 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
     /// The next one, in which each of these shards, which one of the two nodes keeps, is kept by the other. Empty if
     /// the next change would take that back, for the racks or because a node keeps many more shards than another.
     public Optional<NodeList> exchanged(NodeId one, NodeId other, List<Integer> shards) {
-        var moved = placement.toggled(shards, 1 << numberOf(one) | 1 << numberOf(other));
+        var moved = placement.toggled(shards, numberOf(one), numberOf(other));
         var next = new NodeList(number + 1, nodes, added, moved);
         return Optional.of(next).filter(next.fitted()::equals);
     }
 
     /// The next one, with a shard more.
     public NodeList withShard(String name) {
+        return withShards(List.of(name));
+    }
+
+    /// The next one, with these shards more.
+    public NodeList withShards(List<String> names) {
         var next = new ArrayList<>(added);
-        next.add(AddedShard.coming(name));
-        return new NodeList(number + 1, nodes, next, placement.withOneMore()).fitted();
+        var placed = placement;
+        for (var name : names) {
+            next.add(AddedShard.coming(name));
+            placed = placed.withOneMore();
+        }
+        return new NodeList(number + 1, nodes, next, placed).fitted();
     }
 
     /// The next one, in which these have founded the shards that had no founders.
@@ -208,11 +222,9 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return placement.fits(voters(), shards);
     }
 
-    /// A bit for the number of each.
-    private int voters() {
-        int voters = 0;
-        for (int i = 0; i < nodes.size(); i++) if (nodes.get(i).role() == Role.VOTER) voters |= 1 << i;
-        return voters;
+    private MemberSet voters() {
+        return MemberSet.of(
+                IntStream.range(0, nodes.size()).filter(i -> nodes.get(i).role() == Role.VOTER));
     }
 
     /// Those that are to vote in the shard.

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.config;
 
+import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.VotingConfiguration;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,15 +11,15 @@ import java.util.stream.Collectors;
 
 /// Which nodes keep the messages of which shard, once that is not every node. Immutable.
 ///
-/// `copies` is how many nodes keep each shard; 0 if all keep all. `byShard` has a bit for the number of each node
-/// that keeps the shard. The first shard is on every node, because it also has what is the cluster's: its bits say who
-/// votes in it, and 0 means all.
+/// `copies` is how many nodes keep each shard; 0 if all keep all. `byShard` has the nodes that keep each shard. The
+/// first shard is on every node, because it also has what is the cluster's: its set says who votes in it, and an empty
+/// one means all.
 ///
 /// In a cluster of up to `MOST_VOTERS` nodes all vote in the first shard. When it grows beyond, `FIRST_VOTERS` of them
 /// are chosen, and it stays at so many until it has no more nodes than that.
 ///
-/// As text: `copies=3:0,13,14`.
-public record Placement(int copies, List<Integer> byShard) {
+/// As text, with a bit for each node's number: `copies=3:0,13,14`.
+public record Placement(int copies, List<MemberSet> byShard) {
     /// Nobody chose: every node keeps all.
     public static final Placement EVERYWHERE = new Placement(0, List.of());
 
@@ -35,7 +37,7 @@ public record Placement(int copies, List<Integer> byShard) {
 
     /// So many copies of each shard, to be fitted to the nodes.
     static Placement of(int copies, int shards) {
-        return copies == 0 ? EVERYWHERE : new Placement(copies, Collections.nCopies(shards, 0));
+        return copies == 0 ? EVERYWHERE : new Placement(copies, Collections.nCopies(shards, MemberSet.NONE));
     }
 
     /// The same with another number of copies of each of so many shards, to be fitted to the nodes.
@@ -48,61 +50,68 @@ public record Placement(int copies, List<Integer> byShard) {
     Placement withOneMore() {
         if (copies == 0) return this;
         var next = new ArrayList<>(byShard);
-        next.add(0);
+        next.add(MemberSet.NONE);
         return new Placement(copies, next);
     }
 
-    /// The same, but of these `nodes` those keep the `shards` that did not, and the others do no more.
-    Placement toggled(List<Integer> shards, int nodes) {
+    /// The same, but each of the `shards` that one of the two nodes keeps is kept by the other.
+    Placement toggled(List<Integer> shards, int one, int other) {
         var next = new ArrayList<>(byShard);
-        for (int shard : shards) next.set(shard, next.get(shard) ^ nodes);
+        for (int shard : shards) next.set(shard, next.get(shard).toggled(one).toggled(other));
         return new Placement(copies, next);
     }
 
     /// Whether the node with this number keeps the shard.
     boolean keeps(int shard, int node) {
-        return copies == 0 || shard == 0 || shard >= byShard.size() || (byShard.get(shard) & 1 << node) != 0;
+        return copies == 0
+                || shard == 0
+                || shard >= byShard.size()
+                || byShard.get(shard).contains(node);
     }
 
     /// Whether the node with this number, which keeps the shard, votes in it.
     boolean votes(int shard, int node) {
-        return shard > 0 || copies == 0 || byShard.getFirst() == 0 || (byShard.getFirst() & 1 << node) != 0;
+        return shard > 0
+                || copies == 0
+                || byShard.getFirst().isEmpty()
+                || byShard.getFirst().contains(node);
     }
 
-    /// For these nodes, a bit for the number of each: the copies of a shard are in as many racks as possible, no
-    /// node keeps many more shards than another, and as few copies as possible move. `racks` by number; a node with
-    /// an empty one shares it with no other.
-    Placement fittedTo(int nodes, List<String> racks) {
+    /// For these nodes: the copies of a shard are in as many racks as possible, no node keeps many more shards than
+    /// another, and as few copies as possible move. `racks` by number; a node with an empty one shares it with no
+    /// other.
+    Placement fittedTo(MemberSet nodes, List<String> racks) {
         if (copies == 0) return this;
         var fitting = new PlacementFitting(copies, byShard, nodes, racks);
         return new Placement(copies, fitting.fitted());
     }
 
     /// Whether each shard is on as many of these nodes as it should be, and on no others, and not too many vote.
-    boolean fits(int nodes, int shards) {
-        int count = Integer.bitCount(nodes);
+    boolean fits(MemberSet nodes, int shards) {
+        int count = nodes.size();
         if (copies == 0) return count <= MOST_VOTERS;
         if (byShard.size() != shards) return false;
-        int first = byShard.getFirst();
-        boolean isVotedIn = first == 0 ? count <= MOST_VOTERS : isOn(first, nodes, FIRST_VOTERS);
+        var first = byShard.getFirst();
+        boolean isVotedIn = first.isEmpty() ? count <= MOST_VOTERS : isOn(first, nodes, FIRST_VOTERS);
         return isVotedIn && byShard.stream().skip(1).allMatch(kept -> isOn(kept, nodes, copies));
     }
 
-    private static boolean isOn(int chosen, int nodes, int wanted) {
-        return (chosen & ~nodes) == 0 && Integer.bitCount(chosen) == Math.min(wanted, Integer.bitCount(nodes));
+    private static boolean isOn(MemberSet chosen, MemberSet nodes, int wanted) {
+        return chosen.countIn(nodes) == chosen.size() && chosen.size() == Math.min(wanted, nodes.size());
     }
 
     static Placement parse(String text) {
         int colon = text.indexOf(':');
         if (!text.startsWith(PREFIX) || colon < 0)
             throw new IllegalArgumentException("expected copies=N:BITS,..., was '" + text + "'");
-        var byShard = new ArrayList<Integer>();
-        for (var kept : text.substring(colon + 1).split(",", -1)) byShard.add(Integer.parseInt(kept));
+        var byShard = new ArrayList<MemberSet>();
+        for (var kept : text.substring(colon + 1).split(",", -1)) byShard.add(MemberSet.ofBits(new BigInteger(kept)));
         return new Placement(Integer.parseInt(text.substring(PREFIX.length(), colon)), byShard);
     }
 
     @Override
     public String toString() {
-        return PREFIX + copies + ":" + byShard.stream().map(String::valueOf).collect(Collectors.joining(","));
+        return PREFIX + copies + ":"
+                + byShard.stream().map(kept -> kept.bits().toString()).collect(Collectors.joining(","));
     }
 }

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.config;
 
+import io.trijet.consensus.MemberSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Moves copies of shards among nodes until they are where they should be: see `Placement.fittedTo`. For one use.
 ///
@@ -16,39 +19,41 @@ import java.util.Optional;
 /// The voters of the first shard, whose copies are everywhere, move only where one has left, or into another rack.
 final class PlacementFitting {
     private final int copies;
-    private final int nodes;
+    private final MemberSet nodes;
     private final List<String> racks;
-    private final List<Integer> before;
-    private final List<Integer> placed;
-    /// All nodes voted in the first shard.
-    private final boolean areAllInFirst;
-    /// A bit for each node that a search has come to.
-    private int passed;
+    private final List<MemberSet> before;
+    private final List<MemberSet> placed;
+    /// How many shards besides the first each node keeps, by number.
+    private final int[] kept;
+    /// The nodes that a search has come to.
+    private final BitSet passed = new BitSet();
 
     /// `fromCrowd` is how many copies fewer are in its rack then; `fromLoad` how many shards fewer its new node
     /// keeps.
     private record Move(int shard, int from, int to, int fromCrowd, int fromLoad, boolean isFree) {
-        boolean isGain() {
-            return fromCrowd > 0 || (fromCrowd == 0 && fromLoad > 0);
+        boolean beats(Optional<Move> best) {
+            boolean isGain = fromCrowd > 0 || (fromCrowd == 0 && fromLoad > 0);
+            return isGain && (best.isEmpty() || isBetterThan(best.get()));
         }
 
-        boolean isBetterThan(Move other) {
+        private boolean isBetterThan(Move other) {
             if (fromCrowd != other.fromCrowd) return fromCrowd > other.fromCrowd;
             return isFree == other.isFree ? fromLoad > other.fromLoad : isFree;
         }
     }
 
-    PlacementFitting(int copies, List<Integer> byShard, int nodes, List<String> racks) {
+    PlacementFitting(int copies, List<MemberSet> byShard, MemberSet nodes, List<String> racks) {
         this.copies = copies;
         this.nodes = nodes;
         this.racks = racks;
         before = byShard;
         placed = new ArrayList<>(byShard);
-        areAllInFirst = byShard.getFirst() == 0;
-        placed.replaceAll(kept -> kept & nodes);
+        placed.replaceAll(keeping -> keeping.only(nodes::contains));
+        kept = new int[racks.size()];
+        for (var keeping : placed.subList(1, placed.size())) keeping.stream().forEach(node -> kept[node]++);
     }
 
-    List<Integer> fitted() {
+    List<MemberSet> fitted() {
         voteInFirst();
         for (int shard = 1; shard < placed.size(); shard++) count(shard, copies);
         while (passOn()) {}
@@ -60,13 +65,13 @@ final class PlacementFitting {
     }
 
     private void voteInFirst() {
-        int count = Integer.bitCount(nodes);
-        boolean areChosen = !areAllInFirst || count > Placement.MOST_VOTERS;
-        if (!areChosen || count <= Placement.FIRST_VOTERS) {
-            placed.set(0, 0);
+        boolean haveAllVoted = before.getFirst().isEmpty();
+        boolean areChosen = !haveAllVoted || nodes.size() > Placement.MOST_VOTERS;
+        if (!areChosen || nodes.size() <= Placement.FIRST_VOTERS) {
+            placed.set(0, MemberSet.NONE);
             return;
         }
-        if (areAllInFirst) placed.set(0, nodes);
+        if (haveAllVoted) placed.set(0, nodes);
         count(0, Placement.FIRST_VOTERS);
         for (var next = bestMove(0, 1); next.isPresent(); next = bestMove(0, 1)) make(next.get());
     }
@@ -77,39 +82,42 @@ final class PlacementFitting {
     }
 
     private void count(int shard, int wanted) {
-        while (Integer.bitCount(placed.get(shard)) > wanted) change(shard, worst(shard));
-        while (Integer.bitCount(placed.get(shard)) < Math.min(wanted, Integer.bitCount(nodes)))
-            change(shard, best(shard, nodes & ~placed.get(shard)));
+        while (placed.get(shard).size() > wanted) change(shard, worst(shard));
+        while (placed.get(shard).size() < Math.min(wanted, nodes.size())) change(shard, best(shard, placed.get(shard)));
     }
 
     /// Copies that have to be made anyway may be made elsewhere at no cost: a node passes a shard on to
     /// another, and that one the next, until it comes to a node that keeps at least two less than the first.
     /// False if there is no such way.
     private boolean passOn() {
-        for (int from = 0; from < Integer.SIZE; from++) {
-            if ((nodes & 1 << from) == 0) continue;
+        int least = leastKept();
+        for (int i = 0; i < nodes.size(); i++) {
+            int from = nodes.at(i);
             var path = new ArrayDeque<Move>();
-            passed = 0;
-            if (!findPath(from, kept(from) - 2, path)) continue;
+            passed.clear();
+            if (kept[from] - 2 < least || !findPath(from, kept[from] - 2, path)) continue;
             path.forEach(this::make);
             return true;
         }
         return false;
     }
 
+    private int leastKept() {
+        return nodes.stream().map(node -> kept[node]).min().orElse(0);
+    }
+
     private boolean findPath(int from, int most, ArrayDeque<Move> path) {
-        passed |= 1 << from;
+        passed.set(from);
         for (int shard = 1; shard < placed.size(); shard++) {
             int passing = shard;
             // Each shard once: else its copies could come together in a rack.
-            boolean isNew = has(shard, from)
-                    && (before.get(shard) & 1 << from) == 0
-                    && path.stream().noneMatch(move -> move.shard == passing);
-            for (int to = 0; isNew && to < Integer.SIZE; to++) {
-                boolean isFree = (nodes & ~placed.get(shard) & ~passed & 1 << to) != 0;
-                if (!isFree || crowd(shard, to) > crowd(shard, from)) continue;
+            boolean mayPass =
+                    has(shard, from) && isNew(shard, from) && path.stream().noneMatch(move -> move.shard == passing);
+            for (int i = 0; mayPass && i < nodes.size(); i++) {
+                int to = nodes.at(i);
+                if (passed.get(to) || has(shard, to) || crowd(shard, to) > crowd(shard, from)) continue;
                 path.add(new Move(shard, from, to, 0, 0, true));
-                if (kept(to) <= most || findPath(to, most, path)) return true;
+                if (kept[to] <= most || findPath(to, most, path)) return true;
                 path.removeLast();
             }
         }
@@ -118,79 +126,86 @@ final class PlacementFitting {
 
     /// Of the shards from `first` to before `end`.
     private Optional<Move> bestMove(int first, int end) {
+        int least = leastKept();
         Optional<Move> best = Optional.empty();
-        for (int shard = first; shard < end; shard++)
-            for (int node = 0; node < Integer.SIZE; node++) {
-                var move = has(shard, node) ? move(shard, node) : Optional.<Move>empty();
-                if (move.isPresent() && (best.isEmpty() || move.get().isBetterThan(best.get()))) best = move;
+        for (int shard = first; shard < end; shard++) {
+            var keeping = placed.get(shard);
+            for (int i = 0; i < keeping.size(); i++) {
+                int node = keeping.at(i);
+                // To the emptiest node, as if its rack had no copy: it spares most searches.
+                var ideal = new Move(
+                        shard,
+                        node,
+                        node,
+                        crowd(shard, node),
+                        shard == 0 ? 0 : kept[node] - 1 - least,
+                        isNew(shard, node));
+                if (!ideal.beats(best)) continue;
+                var move = move(shard, node);
+                if (move.isPresent() && move.get().beats(best)) best = move;
             }
+        }
         return best;
     }
 
     /// Of this copy, to where it gains most.
     private Optional<Move> move(int shard, int from) {
         int crowd = crowd(shard, from);
-        int free = nodes & ~placed.get(shard);
-        if (free == 0) return Optional.empty();
+        var keeping = placed.get(shard);
+        if (keeping.size() == nodes.size()) return Optional.empty();
         change(shard, from);
-        int to = best(shard, free);
+        int to = best(shard, keeping);
         var move = new Move(
-                shard,
-                from,
-                to,
-                crowd - crowd(shard, to),
-                shard == 0 ? 0 : kept(from) - kept(to),
-                (before.get(shard) & 1 << from) == 0);
+                shard, from, to, crowd - crowd(shard, to), shard == 0 ? 0 : kept[from] - kept[to], isNew(shard, from));
         change(shard, from);
-        return Optional.of(move).filter(Move::isGain);
+        return Optional.of(move);
     }
 
     private void change(int shard, int node) {
-        placed.set(shard, placed.get(shard) ^ 1 << node);
+        if (shard > 0) kept[node] += has(shard, node) ? -1 : 1;
+        placed.set(shard, placed.get(shard).toggled(node));
     }
 
     private boolean has(int shard, int node) {
-        return (placed.get(shard) & 1 << node) != 0;
+        return placed.get(shard).contains(node);
     }
 
-    private int kept(int node) {
-        int count = 0;
-        for (int shard = 1; shard < placed.size(); shard++) if (has(shard, node)) count++;
-        return count;
+    /// Whether the node would have to copy the shard.
+    private boolean isNew(int shard, int node) {
+        return !before.get(shard).contains(node);
     }
 
     /// How many other copies of the shard are in this node's rack.
     private int crowd(int shard, int node) {
         var rack = racks.get(node);
         if (rack.isEmpty()) return 0;
+        var keeping = placed.get(shard);
         int count = 0;
-        for (int other = 0; other < racks.size(); other++)
-            if (other != node && has(shard, other) && racks.get(other).equals(rack)) count++;
+        for (int i = 0; i < keeping.size(); i++)
+            if (keeping.at(i) != node && racks.get(keeping.at(i)).equals(rack)) count++;
         return count;
     }
 
     /// Of those that keep the shard, the one that is to keep it no more; of equals the last.
     private int worst(int shard) {
-        int found = -1;
-        for (int node = 0; node < Integer.SIZE; node++)
-            if (has(shard, node) && (found < 0 || compare(shard, node, found) >= 0)) found = node;
-        return found;
+        return placed.get(shard).stream()
+                .reduce((found, node) -> compare(shard, node, found) >= 0 ? node : found)
+                .orElseThrow();
     }
 
-    /// Of these, the one that is to keep the shard next. Of equals the first one from the shard's own number on,
-    /// counted round: so it stays with the node that leads it.
-    private int best(int shard, int among) {
-        int found = -1;
-        for (int i = 0; i < Integer.SIZE; i++) {
-            int node = (shard + i) % Integer.SIZE;
-            boolean isOne = (among & 1 << node) != 0;
-            if (isOne && (found < 0 || compare(shard, node, found) < 0)) found = node;
-        }
-        return found;
+    /// Of all nodes but these, the one that is to keep the shard next. Of equals the first one from the shard's own
+    /// number on, counted round: so it stays with the node that leads it.
+    private int best(int shard, MemberSet except) {
+        return IntStream.concat(
+                        nodes.stream().filter(node -> node >= shard),
+                        nodes.stream().filter(node -> node < shard))
+                .filter(node -> !except.contains(node))
+                .reduce((found, node) -> compare(shard, node, found) < 0 ? node : found)
+                .orElseThrow();
     }
 
     private int compare(int shard, int one, int other) {
         int byCrowd = Integer.compare(crowd(shard, one), crowd(shard, other));
-        return byCrowd != 0 || shard == 0 ? byCrowd : Integer.compare(kept(one), kept(other));
+        return byCrowd != 0 || shard == 0 ? byCrowd : Integer.compare(kept[one], kept[other]);
     }
 }

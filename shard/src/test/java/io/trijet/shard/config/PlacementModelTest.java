@@ -3,6 +3,7 @@ package io.trijet.shard.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.consensus.MemberSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -11,8 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clusters of up to 31 nodes over thousands of steps, in which nodes join, leave, stay away and come back: whatever
-/// the
-/// order, each shard has its copies, no node has many more than another, and no copy moves without need.
+/// the order, each shard has its copies, no node has many more than another, and no copy moves without need.
 final class PlacementModelTest {
     private static final int NODES = 31;
     private static final int STEPS = 1_000;
@@ -25,6 +25,10 @@ final class PlacementModelTest {
 
     private static IntStream in(int nodes) {
         return IntStream.range(0, NODES).filter(node -> (nodes & 1 << node) != 0);
+    }
+
+    private static int bits(Placement placed, int shard) {
+        return placed.byShard().get(shard).bits().intValueExact();
     }
 
     /// A node comes or goes, several at once now and then, or the cluster gets a shard.
@@ -47,8 +51,7 @@ final class PlacementModelTest {
     private int moved(Placement before) {
         int count = 0;
         for (int shard = 1; shard < shards; shard++)
-            count += Integer.bitCount(
-                    placement.byShard().get(shard) & ~before.byShard().get(shard));
+            count += Integer.bitCount(bits(placement, shard) & ~bits(before, shard));
         return count;
     }
 
@@ -56,7 +59,7 @@ final class PlacementModelTest {
     /// share. Sometimes `LeastMoves` finds that one more is.
     private int needed(Placement before) {
         int missing = IntStream.range(1, shards)
-                .map(shard -> COPIES - Integer.bitCount(before.byShard().get(shard) & nodes))
+                .map(shard -> COPIES - Integer.bitCount(bits(before, shard) & nodes))
                 .sum();
         int count = Integer.bitCount(nodes);
         int all = COPIES * (shards - 1);
@@ -67,16 +70,16 @@ final class PlacementModelTest {
     }
 
     private void checkPlaced() {
-        assertThat(placement.fits(nodes, shards)).isTrue();
-        assertThat(placement.fittedTo(nodes, racks))
+        assertThat(placement.fits(MemberSet.ofBits(nodes), shards)).isTrue();
+        assertThat(placement.fittedTo(MemberSet.ofBits(nodes), racks))
                 .as("nothing moves by itself")
                 .isEqualTo(placement);
     }
 
     /// All vote, or five, of which only those are others that take the place of one that left.
     private void checkFirst(Placement before) {
-        int now = placement.byShard().getFirst();
-        int then = before.byShard().getFirst();
+        int now = bits(placement, 0);
+        int then = bits(before, 0);
         if (now == 0 || then == 0) return;
         assertThat(Integer.bitCount(now & ~then)).isEqualTo(Integer.bitCount(then & ~nodes));
     }
@@ -88,7 +91,7 @@ final class PlacementModelTest {
         for (int node = 0; node < NODES; node++) racks.add("");
         for (int step = 0; step < STEPS; step++) {
             var before = placement;
-            placement = placement.fittedTo(nodes, racks);
+            placement = placement.fittedTo(MemberSet.ofBits(nodes), racks);
             checkPlaced();
             checkFirst(before);
             var kept = in(nodes).map(node -> kept(placement, node)).summaryStatistics();
@@ -96,7 +99,12 @@ final class PlacementModelTest {
             if (moved(before) > needed(before))
                 assertThat(moved(before))
                         .as("moves in step " + step)
-                        .isEqualTo(LeastMoves.of(before.byShard().subList(1, shards), nodes, COPIES));
+                        .isEqualTo(LeastMoves.of(
+                                IntStream.range(1, shards)
+                                        .mapToObj(shard -> bits(before, shard))
+                                        .toList(),
+                                nodes,
+                                COPIES));
             change(random);
         }
     }
@@ -108,15 +116,13 @@ final class PlacementModelTest {
         int count = 2 + random.nextInt(5);
         for (int node = 0; node < NODES; node++) racks.add("r" + random.nextInt(count));
         for (int step = 0; step < STEPS; step++) {
-            placement = placement.fittedTo(nodes, racks);
+            placement = placement.fittedTo(MemberSet.ofBits(nodes), racks);
             checkPlaced();
             long present = in(nodes).mapToObj(racks::get).distinct().count();
             for (int shard = 1; shard < shards; shard++)
-                assertThat(in(placement.byShard().get(shard))
-                                .mapToObj(racks::get)
-                                .distinct())
+                assertThat(in(bits(placement, shard)).mapToObj(racks::get).distinct())
                         .hasSize((int) Math.min(COPIES, present));
-            int first = placement.byShard().getFirst();
+            int first = bits(placement, 0);
             if (first != 0)
                 assertThat(in(first).mapToObj(racks::get).distinct())
                         .hasSize((int) Math.min(Placement.FIRST_VOTERS, present));

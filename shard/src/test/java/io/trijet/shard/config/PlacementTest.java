@@ -4,6 +4,7 @@ package io.trijet.shard.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.consensus.MemberSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,8 +28,8 @@ final class PlacementTest {
     private static int moved(Placement before, Placement after) {
         int count = 0;
         for (int shard = 1; shard < after.byShard().size(); shard++)
-            count += Integer.bitCount(
-                    after.byShard().get(shard) & ~before.byShard().get(shard));
+            count += after.byShard().get(shard).size()
+                    - after.byShard().get(shard).countIn(before.byShard().get(shard));
         return count;
     }
 
@@ -41,8 +42,8 @@ final class PlacementTest {
             var placement = Placement.of(copies, shards);
             int nodes = 0b111;
             for (int step = 0; step < 10; step++) {
-                placement = placement.fittedTo(nodes, NOWHERE);
-                assertThat(placement.fits(nodes, shards)).isTrue();
+                placement = placement.fittedTo(MemberSet.ofBits(nodes), NOWHERE);
+                assertThat(placement.fits(MemberSet.ofBits(nodes), shards)).isTrue();
                 int least = Integer.MAX_VALUE;
                 int most = 0;
                 for (int node = 0; node < 9; node++) {
@@ -54,7 +55,7 @@ final class PlacementTest {
                     most = Math.max(most, kept(placement, node));
                 }
                 assertThat(most - least).isLessThan(2);
-                assertThat(placement.fittedTo(nodes, NOWHERE))
+                assertThat(placement.fittedTo(MemberSet.ofBits(nodes), NOWHERE))
                         .as("nothing moves by itself")
                         .isEqualTo(placement);
                 nodes ^= 1 << random.nextInt(9);
@@ -65,8 +66,8 @@ final class PlacementTest {
 
     @Test
     void a_new_node_takes_its_share_and_no_other_copy_moves() {
-        var three = Placement.of(3, 6).fittedTo(0b111, NOWHERE);
-        var four = three.fittedTo(0b1111, NOWHERE);
+        var three = Placement.of(3, 6).fittedTo(MemberSet.ofBits(0b111), NOWHERE);
+        var four = three.fittedTo(MemberSet.ofBits(0b1111), NOWHERE);
         assertThat(kept(four, 3)).isEqualTo(3);
         assertThat(moved(three, four)).isEqualTo(3);
     }
@@ -89,9 +90,9 @@ final class PlacementTest {
             var placement = Placement.of(3, 6);
             for (int step = 0; step < 5; step++) {
                 int nodes = 0b111 | random.nextInt(1 << 9);
-                placement = placement.fittedTo(nodes, racks);
-                assertThat(placement.fits(nodes, 6)).isTrue();
-                assertThat(placement.fittedTo(nodes, racks)).isEqualTo(placement);
+                placement = placement.fittedTo(MemberSet.ofBits(nodes), racks);
+                assertThat(placement.fits(MemberSet.ofBits(nodes), 6)).isTrue();
+                assertThat(placement.fittedTo(MemberSet.ofBits(nodes), racks)).isEqualTo(placement);
                 long present = IntStream.range(0, 9)
                         .filter(node -> (nodes & 1 << node) != 0)
                         .mapToObj(racks::get)
@@ -105,38 +106,41 @@ final class PlacementTest {
 
     @Test
     void the_first_shard_is_everywhere() {
-        var placement = Placement.of(3, 2).fittedTo(0b11111, NOWHERE);
+        var placement = Placement.of(3, 2).fittedTo(MemberSet.ofBits(0b11111), NOWHERE);
         for (int node = 0; node < 5; node++)
             assertThat(placement.keeps(0, node)).isTrue();
-        assertThat(Integer.bitCount(placement.byShard().get(1))).isEqualTo(3);
+        assertThat(placement.byShard().get(1).size()).isEqualTo(3);
     }
 
     @Test
     void it_is_read_as_it_was_written() {
-        var placement = Placement.of(3, 4).fittedTo(0b11011, NOWHERE);
+        var placement = Placement.of(3, 4).fittedTo(MemberSet.ofBits(0b11011), NOWHERE);
         assertThat(Placement.parse(placement.toString())).isEqualTo(placement);
+        var high = Placement.of(3, 2).fittedTo(MemberSet.of(0, 64, 127), Collections.nCopies(128, ""));
+        assertThat(Placement.parse(high.toString())).isEqualTo(high);
     }
 
     @Test
     void nine_nodes_vote_in_the_first_shard_and_of_ten_five_until_there_are_no_more() {
-        var nine = Placement.of(3, 4).fittedTo(0x1ff, racks(""));
+        var nine = Placement.of(3, 4).fittedTo(MemberSet.ofBits(0x1ff), racks(""));
         assertThat(voters(nine, 0x1ff)).isEqualTo(0x1ff);
-        var ten = nine.fittedTo(0x3ff, racks(""));
+        var ten = nine.fittedTo(MemberSet.ofBits(0x3ff), racks(""));
         assertThat(voters(ten, 0x3ff)).isEqualTo(0b11111);
-        assertThat(voters(ten.fittedTo(0x1ff, racks("")), 0x1ff))
+        assertThat(voters(ten.fittedTo(MemberSet.ofBits(0x1ff), racks("")), 0x1ff))
                 .as("no way back")
                 .isEqualTo(0b11111);
-        assertThat(voters(ten.fittedTo(0x3fd, racks("")), 0x3fd))
+        assertThat(voters(ten.fittedTo(MemberSet.ofBits(0x3fd), racks("")), 0x3fd))
                 .as("another one for the one that left")
                 .isEqualTo(0b111101);
-        assertThat(ten.fittedTo(0b11111, racks("")).byShard().getFirst()).isZero();
-        assertThat(Placement.EVERYWHERE.fits(0x1ff, 4)).isTrue();
-        assertThat(Placement.EVERYWHERE.fits(0x3ff, 4)).isFalse();
+        assertThat(ten.fittedTo(MemberSet.ofBits(0b11111), racks("")).byShard().getFirst())
+                .isEqualTo(MemberSet.NONE);
+        assertThat(Placement.EVERYWHERE.fits(MemberSet.ofBits(0x1ff), 4)).isTrue();
+        assertThat(Placement.EVERYWHERE.fits(MemberSet.ofBits(0x3ff), 4)).isFalse();
     }
 
     @Test
     void the_voters_of_the_first_shard_are_in_different_racks() {
-        var twelve = Placement.of(3, 4).fittedTo(0xfff, racks("a", "a", "a", "a", "b", "c"));
+        var twelve = Placement.of(3, 4).fittedTo(MemberSet.ofBits(0xfff), racks("a", "a", "a", "a", "b", "c"));
         assertThat(votersByRack(twelve, 0xfff, racks("a", "a", "a", "a", "b", "c")))
                 .containsExactlyInAnyOrder(1, 2, 2);
     }
@@ -163,7 +167,9 @@ final class PlacementTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "copies=", "copies=3", "copies=:1", "copies=3:", "copies=3:x", "copies=-1:7"})
+    @ValueSource(
+            strings = {"", "copies=", "copies=3", "copies=:1", "copies=3:", "copies=3:x", "copies=-1:7", "copies=3:0,-7"
+            })
     void another_text_is_refused(String text) {
         assertThatThrownBy(() -> Placement.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
