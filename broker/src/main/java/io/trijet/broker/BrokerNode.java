@@ -13,9 +13,10 @@ import io.trijet.broker.member.NodeListRule;
 import io.trijet.broker.node.KnownNodes;
 import io.trijet.broker.node.NodeDirectory;
 import io.trijet.broker.node.NodeParts;
+import io.trijet.broker.node.NodeReplicas;
 import io.trijet.broker.node.ReplicaHandle;
 import io.trijet.broker.node.ReplicationOpener;
-import io.trijet.broker.node.ShardAssembly;
+import io.trijet.broker.node.ShardOpener;
 import io.trijet.broker.upgrade.UpgradeOutcome;
 import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.ShardStatus;
@@ -46,12 +47,12 @@ import io.trijet.shard.route.OperatorRequests;
 import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.SharedCatalog;
+import io.trijet.storage.DataDirectory;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptAnswer;
 import io.trijet.storage.kept.KeptAsk;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,8 +60,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +70,8 @@ import org.jspecify.annotations.Nullable;
 /// lanes.
 public final class BrokerNode implements AutoCloseable {
     private final NodeConfig config;
-    private final List<ReplicaHandle> shards;
+    private final NodeReplicas replicas;
+    private final ShardOpener newShards;
     private final RequestRouter router;
     private final Quotas quotas;
     private final Forwarder forwarder;
@@ -97,7 +97,11 @@ public final class BrokerNode implements AutoCloseable {
     BrokerNode(NodeConfig configured, Environment outside, ReplicationOpener opener) throws IOException {
         var initialMembers = InitialMembers.read(outside.disk());
         readNodes(configured, outside.disk(), initialMembers.keySet());
-        config = configured.grown();
+        var present = DataDirectory.identity(outside.disk())
+                .map(DataDirectory.Identity::shards)
+                .orElse(List.of());
+        // One that no client knows yet is no reason not to start: it is opened afterwards.
+        config = configured.grown(shard -> shard.stage() != AddedShard.Stage.COMING || present.contains(shard.name()));
         var directory = new NodeDirectory(config, outside);
         var found = directory.take();
         clock = new NodeClock(outside, () -> config.members().size());
@@ -115,15 +119,9 @@ public final class BrokerNode implements AutoCloseable {
         disks = node.cluster().disks();
         nodes.begin(initialMembers.keySet());
         admission = new AdmissionControl(config, detector, environment, this::voting);
-        var replicas = new ArrayList<ReplicaHandle>();
-        for (int number = 0; number < config.shards().size(); number++) {
-            var members = directory.members(number, membership);
-            replicas.add(new ReplicaHandle(new ShardAssembly(node, number, members, opener).build()));
-        }
-        shards = List.copyOf(replicas);
-        nodes.onChange(this::tellNodes);
+        replicas = new NodeReplicas(node, directory, membership, opener);
+        newShards = new ShardOpener(node, replicas);
         router = node.requests().router();
-        router.open(shards);
         quotas = node.requests().quotas();
         forwarder = node.requests().forwarder();
         access = node.cluster().access();
@@ -140,7 +138,7 @@ public final class BrokerNode implements AutoCloseable {
     /// The voters of each shard, as far as they are known here.
     private List<VotersView> voting() {
         if (config.nodes().list().isAsFormed()) return List.of(new VotersView(nodes.formedWith(), Set.of()));
-        return shards.stream()
+        return replicas.all().stream()
                 .filter(shard -> config.nodes().keeps(shard.number(), config.self()))
                 .flatMap(shard -> shard.picture().stream())
                 .map(status -> status.shard().replication().voters())
@@ -164,24 +162,6 @@ public final class BrokerNode implements AutoCloseable {
         config.nodes().become(list);
     }
 
-    private void tellNodes() {
-        var numbered = config.nodes().numbered();
-        detector.become(numbered, config.initialMemberOf(0));
-        for (int number = 0; number < shards.size(); number++)
-            shards.get(number).become(numbered, config.initialMemberOf(number));
-        found();
-    }
-
-    /// Says of the shards that the cluster got later who may vote in them.
-    private void found() {
-        for (var shard : shards)
-            config.added()
-                    .of(shard.number())
-                    .map(AddedShard::founders)
-                    .filter(founders -> !founders.isEmpty())
-                    .ifPresent(shard::found);
-    }
-
     /// Formats an empty data directory and returns its directory id. A node counts in its cluster once every
     /// initial member's directory id was written to it with `InitialMembers.write`.
     public static String format(NodeConfig config, Environment environment) throws IOException {
@@ -199,9 +179,13 @@ public final class BrokerNode implements AutoCloseable {
         admission.start();
         clock.start();
         detector.start();
-        forwarder.start(shards);
-        shards.forEach(ReplicaHandle::start);
-        found();
+        forwarder.start();
+        replicas.start();
+    }
+
+    /// For the shards that the cluster gets from now on.
+    public ShardOpener newShards() {
+        return newShards;
     }
 
     /// Takes one request. The frame's bytes are needed during the call only. On the lane of the shard it
@@ -240,12 +224,10 @@ public final class BrokerNode implements AutoCloseable {
         var _ = drained.thenRun(whenDrained);
         if (!isDraining.compareAndSet(false, true)) return;
         quotas.close();
-        forAll(
-                ReplicaHandle::drain,
-                () -> forwarder.whenAnswered(() -> {
-                    detector.leave();
-                    drained.complete(null);
-                }));
+        replicas.drain(() -> forwarder.whenAnswered(() -> {
+            detector.leave();
+            drained.complete(null);
+        }));
     }
 
     /// `listener` hears, on a lane, why clients are to be shut out (their connections closed, new ones
@@ -256,19 +238,19 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Makes this node lead the shard, as `Replication.promote` does. The outcome comes on the shard's lane.
     public void promote(String shardName, boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
-        shard(shardName).promote(acceptDataLoss, outcome);
+        replicas.named(shardName).promote(acceptDataLoss, outcome);
     }
 
     /// Hands the lead of the shard to another member, as `Replication.transfer` does, whichever member leads. The
     /// outcome comes on the shard's lane.
     public void transfer(String shardName, NodeId to, Consumer<TransferOutcome> outcome) {
-        shard(shardName).transfer(to, outcome);
+        replicas.named(shardName).transfer(to, outcome);
     }
 
     /// Ends an upgrade: the cluster comes to the newest feature level, if all members know it. The outcome comes on
     /// the first shard's lane.
     public void finishUpgrade(Consumer<UpgradeOutcome> outcome) {
-        shards.getFirst().finishUpgrade(outcome);
+        replicas.first().finishUpgrade(outcome);
     }
 
     /// The cluster is to have these nodes, and these of them are to vote in every shard (`raft`). The reason why
@@ -283,13 +265,12 @@ public final class BrokerNode implements AutoCloseable {
         boolean isLeaving = next.gone().contains(config.self());
         if (voting.isPresent()) refusal.accept(voting);
         else
-            shards.getFirst()
-                    .changeNodes(next, why -> refusal.accept(why.filter(_ -> !(isLeaving && nodes.hasLeft()))));
+            replicas.first().changeNodes(next, why -> refusal.accept(why.filter(_ -> !(isLeaving && nodes.hasLeft()))));
     }
 
     /// Why `changeNodes` would refuse, on the first shard's lane; empty if it would not. Changes nothing.
     public void judgeNodes(NodeList next, Consumer<Optional<String>> refusal) {
-        shards.getFirst().judgeNodes(next, refusal);
+        replicas.first().judgeNodes(next, refusal);
     }
 
     /// The nodes that are to vote in every shard, as far as that is safe and known here; none: those that the
@@ -313,7 +294,7 @@ public final class BrokerNode implements AutoCloseable {
         return config.nodes().list();
     }
 
-    /// The nodes that are there and do not have the shard with this number yet: they take it with their next start.
+    /// The nodes that are there and do not have the shard with this number yet.
     public List<NodeId> lacking(int shardNumber) {
         return detector.all().entrySet().stream()
                 .filter(member -> member.getValue().state() == MemberHealth.State.ALIVE)
@@ -324,7 +305,7 @@ public final class BrokerNode implements AutoCloseable {
 
     private int shards(NodeId member) {
         return member.equals(config.self())
-                ? shards.size()
+                ? replicas.all().size()
                 : detector.claims(member).size();
     }
 
@@ -361,18 +342,26 @@ public final class BrokerNode implements AutoCloseable {
                 startedWallMillis,
                 admission.shutBecause().or(access::tooEarly),
                 drained.isDone(),
-                shards.stream()
+                replicas.all().stream()
                         .filter(shard -> !config.added().isComing(shard.number()))
                         .map(ReplicaHandle::picture)
                         .flatMap(Optional::stream)
                         .toList());
     }
 
+    /// The same of one shard; empty while `view` does not have it.
+    public Optional<NodeView.ShardView> view(String shardName) {
+        int number = config.shardNumber(shardName);
+        var all = replicas.all();
+        if (number < 0 || number >= all.size() || config.added().isComing(number)) return Optional.empty();
+        return all.get(number).picture().map(ShardStatus::shard);
+    }
+
     /// The shards for which this node has known no leader for longer than `patience`.
     public Set<String> leaderless(Duration patience) {
         long now = clock.nanos();
         var found = new TreeSet<String>();
-        for (int number = 0; number < leads.shards(); number++) {
+        for (int number = 0; number < config.shards().size(); number++) {
             var lead = leads.of(number);
             boolean isLong = now - lead.sinceNanos() > patience.toNanos();
             if (lead.leader().isEmpty() && isLong && !config.added().isComing(number))
@@ -383,17 +372,9 @@ public final class BrokerNode implements AutoCloseable {
 
     /// What is wrong with this node that does not keep it from serving, each with what to do. Any thread.
     public List<String> warnings() {
-        return Stream.of(clock.trouble(), nodes.trouble(), lackingNames())
+        return Stream.of(clock.trouble(), nodes.trouble(), newShards.trouble())
                 .flatMap(Optional::stream)
                 .toList();
-    }
-
-    private Optional<String> lackingNames() {
-        var names = config.added().lacking();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of("the cluster has " + String.join(", ", names)
-                        + ", which this node takes with its next start: restart it");
     }
 
     /// An operator says that this node's wall clock is right. The reason why that is refused comes on a lane;
@@ -404,20 +385,20 @@ public final class BrokerNode implements AutoCloseable {
 
     /// A picture as of now, on the lane of the shard that was seen last.
     public void look(Consumer<NodeView> whenSeen) {
-        forAll(ReplicaHandle::look, () -> whenSeen.accept(view()));
+        replicas.forAll(ReplicaHandle::look, () -> whenSeen.accept(view()));
     }
 
     /// A checksum of the log's bytes `[from, to)`, of which only what is safe counts: replicas that agree on
     /// the range have the same. Read in small steps between the lane's other work, for as long as the caller
     /// waits; one range of a shard at a time.
     public void checksum(String shardName, long from, long to, ChecksumCaller caller) {
-        shard(shardName).checksum(from, to, caller);
+        replicas.named(shardName).checksum(from, to, caller);
     }
 
     /// The messages from `from` on that this node has and, without a leader, does not serve: a MiB of them at
     /// most.
     public void unserved(String shardName, long from, Consumer<UnservedMessages> whenRead) {
-        shard(shardName).unserved(from, whenRead);
+        replicas.named(shardName).unserved(from, whenRead);
     }
 
     /// The nodes that keep the shard's messages, if this one does not; none if it does.
@@ -429,7 +410,7 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Messages of a queue of the shard, as this node has them.
     public void queuePage(String shardName, QueuePage.Wanted wanted, Consumer<QueuePage> whenRead) {
-        shard(shardName).queuePage(wanted, whenRead);
+        replicas.named(shardName).queuePage(wanted, whenRead);
     }
 
     /// Questions of the node's operators to the cluster.
@@ -439,38 +420,22 @@ public final class BrokerNode implements AutoCloseable {
 
     /// What is safe of the shard's log from `from`, a record boundary, on: about a MiB.
     public void backupPiece(String shardName, long from, Consumer<BackupPiece> whenRead) {
-        shard(shardName).backupPiece(from, whenRead);
+        replicas.named(shardName).backupPiece(from, whenRead);
     }
 
     /// What comes next of the messages that the shard keeps besides its log: about a MiB.
     public void kept(String shardName, KeptAsk ask, Consumer<KeptAnswer> whenRead) {
-        shard(shardName).kept(ask, whenRead);
+        replicas.named(shardName).kept(ask, whenRead);
     }
 
     /// The shard's youngest checkpoint; empty before there is one. Replicas take their own, at other positions.
     public void checkpoint(String shardName, Consumer<Optional<Checkpoints.Checkpoint>> whenRead) {
-        shard(shardName).checkpoint(whenRead);
+        replicas.named(shardName).checkpoint(whenRead);
     }
 
     @Override
     public void close() {
-        shards.forEach(ReplicaHandle::close);
+        replicas.close();
         clock.close();
-    }
-
-    /// Has every shard do something, and runs `whenAllDid` on the lane of the one that did it last.
-    private void forAll(BiConsumer<ReplicaHandle, Runnable> task, Runnable whenAllDid) {
-        var missing = new AtomicInteger(shards.size());
-        for (var shard : shards) {
-            task.accept(shard, () -> {
-                if (missing.decrementAndGet() == 0) whenAllDid.run();
-            });
-        }
-    }
-
-    private ReplicaHandle shard(String name) {
-        int number = config.shardNumber(name);
-        if (number < 0) throw new IllegalArgumentException("no broker name " + name + " here, only " + config.shards());
-        return shards.get(number);
     }
 }

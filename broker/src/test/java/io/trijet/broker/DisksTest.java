@@ -31,8 +31,10 @@ final class DisksTest {
             ReplicationMode.RAFT,
             4,
             NAMES,
-            settings -> settings.with(
-                    settings.limits().with(Limit.REPAIR_AFTER, AFTER).with(Limit.BALANCE_AFTER, AFTER)));
+            settings -> settings.with(settings.limits()
+                    .with(Limit.REPAIR_AFTER, AFTER)
+                    .with(Limit.BALANCE_AFTER, AFTER)
+                    .with(Limit.ADD_BROKER_NAMES_AFTER, Duration.ofDays(1))));
 
     @BeforeEach
     void keepThreeCopies() {

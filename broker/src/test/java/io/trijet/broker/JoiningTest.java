@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -60,16 +61,31 @@ final class JoiningTest {
 
     private void admit(TestCluster.Node node) {
         var lane = node.machine.lane(LANE);
-        lane.run(() -> new JoinRequests(new Known(cluster, node), node.machine.environment(), lane).start());
+        lane.run(() -> new JoinRequests(
+                        new Known(cluster, node),
+                        node.broker().config(),
+                        node.broker().disks(),
+                        node.machine.environment(),
+                        lane)
+                .start());
     }
 
     private ClusterJoining ask(int number) {
+        return start(number, Optional.of(address(number)), 1L << 30);
+    }
+
+    private static Address address(int number) {
+        return new Address("10.0.0." + (number + 1), 10_912);
+    }
+
+    private ClusterJoining start(int number, Optional<Address> own, long diskBytes) {
         var id = new NodeId("n" + number);
         var machine = new SimulatedNode(cluster.world, cluster.network, id);
+        machine.disk().capacity(diskBytes);
         var environment = machine.start();
         var lane = machine.lane(LANE);
         var others = cluster.nodes.stream().map(node -> node.config.self()).toList();
-        var joining = new ClusterJoining(others, new Address("10.0.0." + (number + 1), 10_912), environment, lane);
+        var joining = new ClusterJoining(others, own, environment, lane);
         lane.run(joining::start);
         return joining;
     }
@@ -99,6 +115,7 @@ final class JoiningTest {
                 .extracting(Listed::node)
                 .extracting(NodeId::name)
                 .containsExactlyInAnyOrder("n0", "n1", "n2", "n3", "n4");
+        assertThat(cluster.node(0).broker().nodeList().placement().copies()).isEqualTo(3);
     }
 
     @Test
@@ -149,12 +166,52 @@ final class JoiningTest {
         cluster.until(() -> first.waitsFor().orElse("").contains("trijet node add n3@10.0.0.4:10912"));
     }
 
-    /// Returns once node 0 goes by it.
-    private void change(NodeList next) {
+    private void startWithTwoMegabytes() {
+        start(3);
+        var client = new TestClient(cluster, cluster.node(leader()));
+        for (int i = 0; i < 20; i++)
+            assertThat(client.sendMessage("T", "m".repeat(100_000)).code()).isZero();
+        cluster.pass(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void a_node_that_asks_with_too_small_a_disk_is_told_so_and_not_taken() {
+        startWithTwoMegabytes();
+        var small = start(3, Optional.of(address(3)), 2_000_000);
+        cluster.pass(Duration.ofSeconds(5));
+        assertThat(small.waitsFor().orElseThrow()).contains("n3 has to copy 2.0 MiB and has room for 1.6 MiB");
+        assertThat(cluster.node(0).broker().nodeList().isAsFormed()).isTrue();
+    }
+
+    @Test
+    void a_node_that_waits_for_an_operator_does_not_join_and_is_refused_if_its_disk_is_too_small() {
+        startWithTwoMegabytes();
+        start(3, Optional.empty(), 2_000_000);
+        start(4, Optional.empty(), 3_000_000);
+        cluster.pass(Duration.ofSeconds(5));
+        assertThat(refusal(with(3)).orElseThrow()).startsWith("n3 has to copy 2.0 MiB and has room for 1.6 MiB");
+        assertThat(cluster.node(0).broker().nodeList().isAsFormed()).isTrue();
+        change(with(4));
+    }
+
+    private NodeList with(int number) {
+        var before = new Known(cluster, cluster.node(0)).nodes();
+        var coming = new TreeMap<>(Map.of(new NodeId("n" + number), address(number)));
+        var voters = before.with(Role.VOTER);
+        voters.addAll(coming.keySet());
+        return before.after(voters, coming, Set.of());
+    }
+
+    private Optional<String> refusal(NodeList next) {
         var refusals = new ArrayList<Optional<String>>();
         cluster.node(0).broker().changeNodes(next, refusals::add);
         cluster.until(() -> !refusals.isEmpty());
-        assertThat(refusals.getFirst()).isEmpty();
+        return refusals.getFirst();
+    }
+
+    /// Returns once node 0 goes by it.
+    private void change(NodeList next) {
+        assertThat(refusal(next)).isEmpty();
         cluster.until(() -> cluster.node(0).broker().nodeList().equals(next));
     }
 }

@@ -13,12 +13,14 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.mode.ReplicationFactory;
+import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.AddedShard.Stage;
 import io.trijet.shard.config.NodeList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,7 +28,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// A cluster gets another broker name while it runs: each node takes it with its next start.
+/// A cluster gets another broker name while it runs, and no node is restarted.
 final class NewShardsTest {
     private static final String NEW = "broker-d";
 
@@ -79,12 +81,16 @@ final class NewShardsTest {
         cluster.until(() -> cluster.node(node).group().replication().hasCaughtUp());
     }
 
-    private SortedMap<String, Integer> permissions(int node, String topic) {
+    private TopicRoute route(int node, String topic) {
         var answer = new TestClient(cluster, cluster.node(node))
                 .ask(RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", topic));
         assertThat(answer.code()).as(answer.remark()).isZero();
+        return TopicRoute.fromJson(Json.read(answer.body()));
+    }
+
+    private SortedMap<String, Integer> permissions(int node, String topic) {
         var permissions = new TreeMap<String, Integer>();
-        for (QueueCounts queues : TopicRoute.fromJson(Json.read(answer.body())).queues())
+        for (QueueCounts queues : route(node, topic).queues())
             permissions.put(queues.brokerName(), queues.permission());
         return permissions;
     }
@@ -105,11 +111,6 @@ final class NewShardsTest {
     @Test
     void it_takes_messages_once_every_node_has_it_and_consumers_know_it() {
         assertThat(refusal(NEW)).isEmpty();
-        for (int node = 0; node < 3; node++) {
-            cluster.pass(Duration.ofSeconds(5));
-            assertThat(permissions(node, "plain")).doesNotContainKey(NEW);
-            restart(node);
-        }
         cluster.until(() -> has(0, Stage.READABLE) && has(1, Stage.READABLE));
         assertThat(permissions(0, "plain")).containsEntry(NEW, 4);
         assertThat(permissions(1, "ordered")).containsOnlyKeys("broker-a", "broker-b", "broker-c");
@@ -117,12 +118,27 @@ final class NewShardsTest {
         cluster.pass(Duration.ofSeconds(62));
         assertThat(permissions(2, "plain")).containsEntry(NEW, 6);
         assertThat(sendToNew()).isZero();
+        for (var node : cluster.nodes)
+            assertThat(node.machine.processes()).as("one formatted, one served").isEqualTo(2);
 
         for (var node : cluster.nodes) node.cutPower();
         cluster.start();
         for (var node : cluster.nodes)
             assertThat(node.group(3).queues())
                     .anySatisfy(queue -> assertThat(queue.maxOffset()).isOne());
+    }
+
+    @Test
+    void one_that_comes_while_another_waits_is_known_to_consumers_at_once_and_for_a_minute() {
+        assertThat(refusal(NEW)).isEmpty();
+        cluster.pass(Duration.ofSeconds(30));
+        assertThat(refusal("broker-e")).isEmpty();
+        cluster.pass(Duration.ofSeconds(5));
+        assertThat(permissions(0, "plain")).containsEntry("broker-e", 4);
+        cluster.pass(Duration.ofSeconds(55));
+        assertThat(permissions(0, "plain")).containsEntry("broker-e", 4);
+        cluster.pass(Duration.ofSeconds(6));
+        assertThat(permissions(0, "plain")).containsEntry(NEW, 6).containsEntry("broker-e", 6);
     }
 
     @Test
@@ -133,40 +149,76 @@ final class NewShardsTest {
         assertThat(refusal(NEW).orElseThrow()).contains("a broker name broker-d already");
     }
 
+    @Test
+    void each_node_tells_the_others_the_address_of_the_new_one() {
+        assertThat(refusal(NEW)).isEmpty();
+        cluster.until(() -> has(0, Stage.READABLE));
+        for (var node : cluster.nodes)
+            assertThat(cluster.node(0).broker().requests().addressOf(node.config.self(), NEW))
+                    .isEqualTo(new Address(node.config.own().broker().host(), 11_211));
+    }
+
     /// Else clients of that node would forget the queues there.
     @Test
-    void a_node_that_was_away_meanwhile_tells_no_routes_until_it_is_started_again() {
-        cluster.node(2).kill();
+    void a_node_that_was_away_meanwhile_tells_no_routes_until_it_has_opened_it() {
+        var away = cluster.node(2);
+        away.kill();
         cluster.pass(Duration.ofSeconds(5));
         assertThat(refusal(NEW)).isEmpty();
-        restart(0);
-        restart(1);
         cluster.until(() -> has(0, Stage.READABLE));
-        cluster.node(2).start();
+        away.opensNewShards = false;
+        away.start();
         cluster.until(() -> has(2, Stage.READABLE));
-        var client = new TestClient(cluster, cluster.node(2));
-        int asked = client.send(RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", "plain"));
-        cluster.until(() -> client.isClosed || client.isAnswered(asked));
-        assertThat(client.isClosed).isTrue();
-        assertThat(cluster.node(2).broker().warnings())
-                .singleElement()
-                .asString()
-                .contains("the cluster has broker-d, which this node takes with its next start");
+        assertThat(isTurnedAway(new TestClient(cluster, away), RequestCode.GET_ROUTEINFO_BY_TOPIC))
+                .isTrue();
+        assertThat(isTurnedAway(new TestClient(cluster, away, 3), RequestCode.DELETE_TOPIC_IN_BROKER))
+                .as("at its port, which is open first")
+                .isTrue();
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(replicasOfNew())
+                .as("it would answer for another broker name")
+                .hasSize(2);
 
-        restart(2);
+        away.openNewShards();
+        cluster.until(() -> away.broker().view(NEW).isPresent());
+        cluster.until(() -> away.group(3).replication().voters().now().contains(away.config.self()));
         assertThat(permissions(2, "plain")).containsKey(NEW);
-        assertThat(cluster.node(2).broker().warnings()).isEmpty();
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(replicasOfNew()).hasSize(3);
+    }
+
+    private Map<Long, String> replicasOfNew() {
+        return route(0, "plain").brokers().getLast().addresses();
+    }
+
+    private boolean isTurnedAway(TestClient client, int code) {
+        int asked = client.send(code, Fields.of("topic", "plain"));
+        cluster.until(() -> client.isClosed || client.isAnswered(asked));
+        return client.isClosed;
     }
 
     @Test
-    void clients_do_not_hear_of_it_while_one_node_lacks_it() {
+    void a_node_whose_disk_fails_to_open_it_says_so_and_goes_on_and_clients_wait_for_it() {
+        var failing = cluster.node(2);
+        failing.opensNewShards = false;
+        restart(2);
         assertThat(refusal(NEW)).isEmpty();
-        restart(0);
-        restart(1);
+        cluster.until(() -> has(2, Stage.COMING));
+        failing.machine.disk().leave(0);
+        failing.openNewShards();
         cluster.pass(Duration.ofSeconds(5));
-        assertThat(has(0, Stage.READABLE)).isFalse();
-        assertThat(permissions(0, "plain")).doesNotContainKey(NEW);
+        assertThat(failing.broker().warnings())
+                .singleElement()
+                .asString()
+                .startsWith("the cluster has broker-d, which this node cannot open: ");
+        assertThat(failing.count(BrokerMetric.NAMES_NOT_OPENED)).isOne();
+        assertThat(permissions(0, "plain")).containsOnlyKeys("broker-a", "broker-b", "broker-c");
+        assertThat(cluster.node(0).broker().lacking(3)).containsExactly(failing.config.self());
+
+        failing.machine.disk().leaveAll();
+        failing.opensNewShards = true;
         restart(2);
         cluster.until(() -> has(2, Stage.READABLE));
+        assertThat(failing.broker().warnings()).isEmpty();
     }
 }

@@ -5,6 +5,7 @@ import io.trijet.broker.forming.InitialMembers;
 import io.trijet.broker.node.ReplicationOpener;
 import io.trijet.broker.view.NodeView;
 import io.trijet.environment.Address;
+import io.trijet.environment.Environment;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.Leadership;
@@ -49,6 +50,12 @@ final class TestCluster {
         /// Of the process that runs: a new one begins with the settings of its file.
         NodeConfig config;
 
+        /// False: its next process opens the shards that the cluster gets only after `openNewShards`.
+        boolean opensNewShards = true;
+
+        /// What its next process gets instead of the machine's environment.
+        UnaryOperator<Environment> surroundings = UnaryOperator.identity();
+
         @Nullable
         BrokerNode broker;
 
@@ -60,11 +67,18 @@ final class TestCluster {
         void start() {
             open();
             broker().start();
+            if (opensNewShards) openNewShards();
+        }
+
+        void openNewShards() {
+            var shards = broker().newShards();
+            var lane = machine.lane("opening");
+            shards.onDue(() -> lane.post(() -> shards.next().ifPresent(next -> shards.open(next, _ -> {}))));
         }
 
         /// Builds the broker and does not start it.
         void open() {
-            var environment = machine.start();
+            var environment = surroundings.apply(machine.start());
             config = withFirstSettings(config);
             machine.lane(GROUP).run(() -> {
                 try {
@@ -172,7 +186,7 @@ final class TestCluster {
                     groups,
                     mode,
                     new LiveSettings(settings, new TestSettings()),
-                    hasOwnAddresses.test(i) ? addresses(member, groups.size()) : List.of());
+                    hasOwnAddresses.test(i) ? addresses(member, NodeConfig.MAX_SHARDS) : List.of());
             nodes.add(new Node(new SimulatedNode(world, network, member.node()), config));
         }
         format();
@@ -187,7 +201,7 @@ final class TestCluster {
                 config.shards(),
                 config.mode(),
                 new LiveSettings(settings, new TestSettings()),
-                config.shardAddresses());
+                config.addresses());
     }
 
     private static List<Address> addresses(NodeConfig.Member member, int groups) {

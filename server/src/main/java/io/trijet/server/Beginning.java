@@ -47,7 +47,7 @@ final class Beginning {
         if (ClusterForming.isPending(environment.disk())) {
             network.open(true);
             network.dial();
-            if (config.changes().asks()) join(environment);
+            if (config.changes().isNew()) join(environment);
             else LOG.info("waiting until every member of {} is started, to form the cluster", members());
         }
         var failure = decided.join();
@@ -65,8 +65,10 @@ final class Beginning {
         var others = members().stream().filter(member -> !member.equals(self)).toList();
         var own = config.memberAddresses().members().get(self);
         if (own == null) throw new IllegalStateException("node " + self + " has no address for members");
-        LOG.info("asking {} to take this node into their cluster", others);
-        var begun = new ClusterJoining(others, own, environment, lane);
+        boolean asks = config.changes().asks();
+        if (asks) LOG.info("asking {} to take this node into their cluster", others);
+        else LOG.info("waiting until this node is added to {}: trijet node add {}@{}", others, self, own);
+        var begun = new ClusterJoining(others, Optional.of(own).filter(_ -> asks), environment, lane);
         joining = begun;
         network.visit(true);
         lane.post(begun::start);
@@ -78,7 +80,8 @@ final class Beginning {
 
     /// From now on this node has others taken into the cluster that ask for it (`raft`).
     void admit(BrokerNode node, Environment environment) {
-        if (config.node().electsLeaders()) new JoinRequests(new ListedNodes(config, node), environment, lane).start();
+        if (config.node().electsLeaders())
+            new JoinRequests(new ListedNodes(config, node), node.config(), node.disks(), environment, lane).start();
     }
 
     /// What is missing, for people; empty once a broker may run.

@@ -3,6 +3,7 @@ package io.trijet.server;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.trijet.broker.BrokerNode;
+import io.trijet.broker.node.ShardOpener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
@@ -49,6 +50,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -89,11 +91,12 @@ public final class Node implements AutoCloseable {
     private final AtomicReference<ProcessFacts> facts;
     private final AtomicReference<BrokerNode> broker = new AtomicReference<>();
     private final Beginning beginning;
+    private final AddedBrokerNames addedNames;
     private final AtomicBoolean closed = new AtomicBoolean();
     /// Written by the thread that opens the node, before clients are accepted.
     private Address member;
-    /// Those of the shards. Written like `member`.
-    private List<EventLoopLane> lanes = List.of();
+    /// Those of the shards, each before it serves.
+    private final List<EventLoopLane> lanes = new CopyOnWriteArrayList<>();
     /// Answers a watchdog's probes; empty until the data directory is locked. Written like `member`.
     private Optional<LivenessSocket> liveness = Optional.empty();
     /// Clients are accepted, so HTTP requests about the broker can be answered.
@@ -109,7 +112,8 @@ public final class Node implements AutoCloseable {
             ControlApi http,
             Registrations registrations,
             Optional<Archive> archive,
-            AtomicReference<ProcessFacts> facts) {
+            AtomicReference<ProcessFacts> facts,
+            Consumer<Throwable> whenFailed) {
         this.config = config;
         this.loops = loops;
         this.detector = detector;
@@ -121,6 +125,7 @@ public final class Node implements AutoCloseable {
         this.archive = archive;
         this.facts = facts;
         this.beginning = new Beginning(config, loops, network);
+        this.addedNames = new AddedBrokerNames(whenFailed);
         this.member = config.memberAddresses().listen();
     }
 
@@ -174,7 +179,8 @@ public final class Node implements AutoCloseable {
                 () -> Objects.requireNonNull(facts.get()),
                 new PrometheusText(registry),
                 meter);
-        var node = new Node(config, loops, detector, tls, network, listener, http, registrations, archive, facts);
+        var node = new Node(
+                config, loops, detector, tls, network, listener, http, registrations, archive, facts, whenFailed);
         handed.set(node);
         QuotaMetrics.register(
                 registry, () -> node.broker().map(BrokerNode::quotaExcesses).orElse(List.of()));
@@ -183,7 +189,7 @@ public final class Node implements AutoCloseable {
             node.beginning.await(environment);
             ChangedSettings.follow(config);
             var opened = new BrokerNode(config.node(), environment);
-            node.lanes = opened.config().shards().stream().map(loops::lane).toList();
+            for (var shard : opened.config().shards()) node.lanes.add(loops.lane(shard));
             node.broker.set(opened);
             node.beginning.admit(opened, environment);
             node.liveness = liveness(config, queries);
@@ -262,8 +268,10 @@ public final class Node implements AutoCloseable {
         if (nameServer.isPresent()) {
             addresses.put("namesrv", listener.listen(nameServer.get()).toString());
         }
-        for (var address : config.listening().more()) open(address, addresses);
-        openAdded(addresses);
+        var shards = recovered().config().shards();
+        for (var address : config.listening().more()) open(shards.get(address.shard()), address, addresses);
+        for (int number = config.node().shards().size(); number < shards.size(); number++)
+            openAdded(shards.get(number), number, addresses);
         if (config.listening().grpc().isPresent())
             openGrpc(config.listening().grpc().get(), addresses);
         recovered().onAdmission(why -> {
@@ -281,24 +289,39 @@ public final class Node implements AutoCloseable {
         var known = facts(config, Objects.requireNonNull(facts.get()).startedAt(), addresses);
         facts.set(known);
         serving = true;
-        registrations.start(recovered().config(), recovered());
+        for (var shard : shards) registrations.start(recovered(), shard);
+        addedNames.start(recovered().newShards(), new ForAddedNames());
         listener.shortage().ifPresent(why -> LOG.warn("fewer clients are accepted than max-connections says: {}", why));
         logStarted(known);
     }
 
-    /// Of broker names that the cluster got since it was configured.
-    private void openAdded(Map<String, String> addresses) throws IOException {
-        var known = recovered().config().shardAddresses();
-        for (int shard = config.node().shards().size(); shard < known.size(); shard++) {
-            int port = known.get(shard).port();
-            boolean isShared = port == config.listening().broker().port();
-            var listen = new Address(config.listening().broker().host(), port);
-            if (!isShared) open(new ServerConfig.ClientAddress(listen, shard, false), addresses);
+    /// Of a broker name that the cluster got since it was configured.
+    private void openAdded(String shard, int number, Map<String, String> addresses) throws IOException {
+        var first = config.listening().broker();
+        int port = config.node().addressOf(number).port();
+        boolean isShared = port == config.node().addressOf(0).port();
+        var address = new ServerConfig.ClientAddress(new Address(first.host(), port), number, false);
+        if (!isShared) open(shard, address, addresses);
+    }
+
+    private final class ForAddedNames implements AddedBrokerNames.Host {
+        @Override
+        public void listen(ShardOpener.Lacking shard) throws IOException {
+            var known = Objects.requireNonNull(facts.get());
+            var addresses = new LinkedHashMap<>(known.addresses());
+            openAdded(shard.name(), shard.number(), addresses);
+            facts.set(facts(config, known.startedAt(), addresses));
+            lanes.add(loops.lane(shard.name()));
+        }
+
+        @Override
+        public void served(ShardOpener.Lacking shard) {
+            registrations.start(recovered(), shard.name());
         }
     }
 
-    private void open(ServerConfig.ClientAddress address, Map<String, String> addresses) throws IOException {
-        var shard = recovered().config().shards().get(address.shard());
+    private void open(String shard, ServerConfig.ClientAddress address, Map<String, String> addresses)
+            throws IOException {
         try {
             var bound = listener.listen(
                     address.listen(), (frame, connection) -> handle(frame, connection, address.shard()));
@@ -333,7 +356,7 @@ public final class Node implements AutoCloseable {
         var parts = new GrpcPort.Parts(
                 this::handle,
                 broker,
-                node.shards(),
+                () -> node.added().open(),
                 node.settings().protocol(),
                 node.settings().limits().count(Limit.MAX_CALLS_PER_CONNECTION),
                 () -> node.settings().delays(),
@@ -418,6 +441,7 @@ public final class Node implements AutoCloseable {
     @Override
     public void close() {
         if (closed.getAndSet(true)) return;
+        addedNames.close();
         registrations.close();
         detector.close();
         liveness.ifPresent(LivenessSocket::close);

@@ -56,6 +56,7 @@ public enum BrokerMetric implements Metric {
     FOREIGN_BROKERS(Kind.GAUGE, Unit.COUNT, "Brokers of other clusters that are registered with this node."),
     FOREIGN_BROKERS_LOST(Unit.COUNT, "Times one of them was forgotten: its connection closed, or it was silent."),
     FOREIGN_BROKERS_REFUSED(Unit.COUNT, "Times one was not registered: its name is taken, or there are too many."),
+    NAMES_NOT_OPENED(Unit.COUNT, "Times a new broker name could not be opened: its port is taken, or the disk fails."),
     REQUESTS_MALFORMED(Unit.COUNT, "Requests refused because a field is missing or wrong."),
     REQUESTS_DENIED(Unit.COUNT, "Requests that their sender may not send; permissive nodes serve them."),
     REQUESTS_UNKNOWN(Unit.COUNT, "Requests refused because their code is not spoken here."),

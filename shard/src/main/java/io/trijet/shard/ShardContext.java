@@ -19,9 +19,7 @@ public record ShardContext(NodeConfig config, String name, int number, Environme
 
     /// Where clients reach this shard on this node.
     public Address clientAddress() {
-        return config.shardAddresses().isEmpty()
-                ? config.own().broker()
-                : config.shardAddresses().get(number);
+        return config.addressOf(number);
     }
 
     public Clock clock() {

@@ -56,7 +56,7 @@ final class SimulatedCluster {
     private final RunPlan plan;
     private final SimulatedNetwork network;
     private final Optional<SimulatedArchive> archive;
-    private final List<SimulatedMember> members = new ArrayList<>();
+    private final List<SimulatedMember> members;
     private final Consumer<Violation> violated;
     private final Situations situations;
 
@@ -71,6 +71,7 @@ final class SimulatedCluster {
         var clocks = world.random("clocks");
         // From a page cache at 1 GB/s to a network disk at 8 MB/s.
         long readNanosPerKib = 1_000L << world.random("reading").nextInt(8);
+        var machines = new ArrayList<SimulatedMember>();
         for (int number = 0; number < plan.nodes(); number++) {
             var id = new NodeId("n" + number);
             var clock = new VirtualClock(world, clocks.nextLong(1L << 40), clocks.nextLong(400) - 200);
@@ -82,8 +83,9 @@ final class SimulatedCluster {
             archive.ifPresent(machine::archive);
             var member = new SimulatedMember(world, machine, () -> config(id), this::known, this::ended);
             member.isAbsent(number >= plan.initialMembers());
-            members.add(member);
+            machines.add(member);
         }
+        members = List.copyOf(machines);
     }
 
     /// In half of the seeds whose topics are kept longer, the oldest messages go to an archive.
@@ -165,7 +167,7 @@ final class SimulatedCluster {
     }
 
     List<SimulatedMember> members() {
-        return List.copyOf(members);
+        return members;
     }
 
     /// Which member listens there.
@@ -258,7 +260,7 @@ final class SimulatedCluster {
 
     /// One shard in the member's last view, which is at most half a second old.
     static Optional<NodeView.ShardView> shard(SimulatedMember member, String name) {
-        return member.broker().map(BrokerNode::view).flatMap(view -> shard(view, name));
+        return member.broker().flatMap(broker -> broker.view(name));
     }
 
     static Optional<NodeView.ShardView> shard(NodeView view, String name) {
@@ -333,7 +335,11 @@ final class SimulatedCluster {
     /// If retention deletes, index and checkpoints are saved early, because retention waits for them.
     private NodeConfig.Settings settings() {
         var usual = NodeConfig.Settings.defaults(storage(), plan.flush());
-        var limits = usual.limits().with(Limit.MAX_PENDING_TRANSACTIONS, 1000).with(Limit.REPAIR_AFTER, REPAIR_AFTER);
+        var limits = usual.limits()
+                .with(Limit.MAX_PENDING_TRANSACTIONS, 1000)
+                .with(Limit.REPAIR_AFTER, REPAIR_AFTER)
+                // The plan says which shards there are.
+                .with(Limit.ADD_BROKER_NAMES_AFTER, Duration.ofDays(1));
         var keeping = plan.keeping();
         if (!keeping.isShort()) return usual.with(CHECKS).with(limits);
         var replication = usual.replication();

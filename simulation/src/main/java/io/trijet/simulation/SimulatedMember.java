@@ -5,6 +5,7 @@ import io.trijet.broker.BrokerNode;
 import io.trijet.broker.forming.StoredNodes;
 import io.trijet.broker.member.ClusterJoining;
 import io.trijet.broker.member.JoinRequests;
+import io.trijet.broker.node.ShardOpener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
@@ -27,13 +28,17 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /// One machine of the cluster with its broker process, if any, and the watchdog that restarts it.
 final class SimulatedMember {
     private static final String JOINING = "joining";
+    private static final String OPENING = "opening";
+    private static final long MOST_OPENING_NANOS = 300 * RunPlan.MILLI;
 
     private final World world;
     private final SimulatedNode machine;
+    private final RandomGenerator opening;
     private final Supplier<NodeConfig> configured;
     private NodeConfig config;
     private final BiConsumer<SimulatedMember, Throwable> whenEnded;
@@ -63,6 +68,7 @@ final class SimulatedMember {
         this.world = world;
         this.machine = machine;
         this.configured = configured;
+        opening = world.random("opening " + machine.id());
         config = configured.get();
         this.cluster = cluster;
         this.whenEnded = whenEnded;
@@ -211,7 +217,7 @@ final class SimulatedMember {
         broker = Optional.empty();
         var environment = machine.start();
         var joining = machine.lane(JOINING);
-        joining.post(() -> new ClusterJoining(members, memberAddress(), environment, joining).start());
+        joining.post(() -> new ClusterJoining(members, Optional.of(memberAddress()), environment, joining).start());
     }
 
     /// The machine is part of the cluster no more, and may be used for something else.
@@ -243,12 +249,23 @@ final class SimulatedMember {
                 begun.start();
                 begun.onAdmission(this::environment);
                 var joining = machine.lane(JOINING);
-                joining.post(() -> new JoinRequests(cluster.apply(begun), started, joining).start());
+                joining.post(
+                        () -> new JoinRequests(cluster.apply(begun), begun.config(), begun.disks(), started, joining)
+                                .start());
+                openNewShards(begun.newShards());
                 broker = Optional.of(begun);
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot start", e);
             }
         });
+    }
+
+    /// As the server's thread for that does, a while after it hears of them.
+    private void openNewShards(ShardOpener opener) {
+        var lane = machine.lane(OPENING);
+        var clock = machine.environment().clock();
+        Runnable open = () -> opener.next().ifPresent(shard -> opener.open(shard, _ -> {}));
+        opener.onDue(() -> lane.post(() -> lane.at(clock.nanos() + opening.nextLong(MOST_OPENING_NANOS), open)));
     }
 
     /// Stops the process gracefully: at once, or after its clients have left, within `linger` at most. A later

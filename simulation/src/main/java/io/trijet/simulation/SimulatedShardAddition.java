@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// An operator who gives the cluster its last shard while everything else goes wrong, and restarts the nodes for it.
+/// An operator who gives the cluster its last shard while everything else goes wrong, and restarts the nodes whose disk
+/// failed to open it.
 final class SimulatedShardAddition {
     private static final long MOST_PAUSE_NANOS = 3 * RunPlan.SECOND;
     private static final long AGAIN_NANOS = RunPlan.SECOND;
@@ -65,7 +66,7 @@ final class SimulatedShardAddition {
         });
     }
 
-    /// A node that knows of the shard and began without it. In the end one at a time.
+    /// A node that says that it cannot open the shard. In the end one at a time.
     private Optional<SimulatedMember> lacking() {
         List<SimulatedMember> serving =
                 cluster.members().stream().filter(SimulatedMember::isServing).toList();
@@ -75,8 +76,7 @@ final class SimulatedShardAddition {
         return serving.stream()
                 .filter(member -> !member.isLeaving())
                 .filter(member -> member.broker()
-                        .filter(broker ->
-                                isKnownTo(broker) && !broker.config().shards().contains(shard))
+                        .filter(broker -> broker.newShards().trouble().isPresent())
                         .isPresent())
                 .findFirst();
     }

@@ -9,12 +9,12 @@ public record BrokerNames(List<BrokerName> brokerNames) {
         brokerNames = List.copyOf(brokerNames);
     }
 
-    /// `state` is `open`, or `closed` to producers, or that of a new one: `coming` while nodes lack it, which are
-    /// `missingOn` until their next
-    /// start, and then `readable` while only consumers know it.
+    /// `state` is `open`, or `closed` to producers, or that of a new one: `coming` until all nodes have opened it and
+    /// it has a leader, and then `readable` while only consumers know it. `missingOn` are the nodes that lack it.
     public record BrokerName(String name, String state, List<String> missingOn) {
         public static final String OPEN = "open";
         public static final String CLOSED = "closed";
+        private static final String COMING = "coming";
 
         public BrokerName {
             missingOn = List.copyOf(missingOn);
@@ -22,6 +22,10 @@ public record BrokerNames(List<BrokerName> brokerNames) {
 
         public boolean takesMessages() {
             return state.equals(OPEN);
+        }
+
+        public boolean awaitsNodes() {
+            return state.equals(COMING);
         }
 
         public boolean refusesProducers() {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Creates the first shard's log records for deleting topics or subscription groups, everywhere or on one
 /// broker name.
@@ -29,17 +30,17 @@ import java.util.function.Function;
 /// died in between.
 public final class CatalogDeletions implements Feature {
     private final StateMachine machine;
-    private final List<String> brokers;
+    private final Supplier<List<String>> names;
 
-    public CatalogDeletions(StateMachine machine, List<String> brokers) {
+    public CatalogDeletions(StateMachine machine, Supplier<List<String>> names) {
         this.machine = machine;
-        this.brokers = brokers;
+        this.names = names;
     }
 
     @Override
     public void leadership(Leadership leadership) {
         if (!(leadership instanceof Leadership.Leading)) return;
-        for (var change : unfinished(machine.state().catalog(), brokers))
+        for (var change : unfinished(machine.state().catalog(), names.get()))
             machine.propose(change, AppendListener.NOBODY);
     }
 
@@ -62,7 +63,7 @@ public final class CatalogDeletions implements Feature {
 
     /// The changes that end the topic there.
     public List<StateChange> ofTopic(String name, BrokerScope scope) {
-        return ofTopic(machine.state().catalog(), brokers, name, scope);
+        return ofTopic(machine.state().catalog(), names.get(), name, scope);
     }
 
     static List<StateChange> ofTopic(Catalog catalog, List<String> brokers, String name, BrokerScope scope) {
@@ -76,6 +77,7 @@ public final class CatalogDeletions implements Feature {
 
     /// The changes that end the subscription group there.
     public List<StateChange> ofGroup(String name, boolean cleanOffsets, BrokerScope scope) {
+        var brokers = names.get();
         return changes(
                 brokers,
                 machine.state().catalog().groupOnEach(brokers, name),

@@ -25,4 +25,7 @@ public interface Feature {
 
     /// Adds its part to the node's view.
     default void describe(NodeView.Builder view) {}
+
+    /// The process has one more shard. Told to the features of the first one.
+    default void shardAdded() {}
 }

@@ -20,7 +20,6 @@ import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.transaction.HalfMessages;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.util.List;
 
 /// Asks one producer of a group for the outcome of its transaction: one that is connected here, or else one of
 /// another node, to which the half message is sent.
@@ -35,7 +34,6 @@ public final class ProducerChecks implements Feature {
     private final RemoteClients far;
     private final ClientPushes pushes;
     private final ProducerQuestions questions;
-    private final List<String> brokerNames;
     private final ShardContext context;
     private final Network network;
     private int turn;
@@ -51,7 +49,6 @@ public final class ProducerChecks implements Feature {
         this.far = far;
         this.pushes = pushes;
         this.questions = questions;
-        brokerNames = context.config().shards();
         network = context.environment().network();
     }
 
@@ -78,7 +75,7 @@ public final class ProducerChecks implements Feature {
         var producers = registry.producersOf(groupOf(half));
         if (producers.isEmpty()) return false;
         var real = HalfMessages.real(half);
-        var brokerName = brokerNames.get(MessageWriter.shardNumber(half.physicalOffset()));
+        var brokerName = context.config().shards().get(MessageWriter.shardNumber(half.physicalOffset()));
         pushes.tell(
                 producers.get(nextTurn(producers.size())),
                 Push.checkTransaction(brokerName, half, real.topic(), bytesOf(half, real)));
@@ -101,7 +98,9 @@ public final class ProducerChecks implements Feature {
     private void received(NodeId from, MemorySegment message) {
         try {
             var half = MessageCodec.decode(MemorySegment.ofArray(message.toArray(ValueLayout.JAVA_BYTE)), 0);
-            boolean isAsked = MessageWriter.shardNumber(half.physicalOffset()) < brokerNames.size() && askHere(half);
+            boolean isAsked = MessageWriter.shardNumber(half.physicalOffset())
+                            < context.config().shards().size()
+                    && askHere(half);
             if (!isAsked) context.meter().add(BrokerMetric.TRANSACTION_CHECKS_UNHEARD, 1);
         } catch (MalformedMessageException _) {
             context.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);

@@ -33,7 +33,6 @@ public final class SubscriptionGroups {
     private final Supplier<? extends Catalog> catalog;
     private final BrokerTopics topics;
     private final StateMachine machine;
-    private final List<String> brokers;
 
     public SubscriptionGroups(
             NodeConfig config, Supplier<? extends Catalog> catalog, BrokerTopics topics, StateMachine machine) {
@@ -41,7 +40,6 @@ public final class SubscriptionGroups {
         this.catalog = catalog;
         this.topics = topics;
         this.machine = machine;
-        brokers = config.shards();
     }
 
     private boolean mayCreate() {
@@ -60,7 +58,7 @@ public final class SubscriptionGroups {
 
     /// What each broker name that has the group has.
     SortedMap<String, GroupConfig> onEach(String group) {
-        return catalog.get().groupOnEach(brokers, group);
+        return catalog.get().groupOnEach(config.shards(), group);
     }
 
     /// The group's configuration, or null where a consumer may not go on: it does not exist and is not made by
@@ -97,8 +95,8 @@ public final class SubscriptionGroups {
     public void createMissing(Collection<String> names, Runnable whenDone) {
         var missing = new ArrayList<GroupConfig>();
         for (var name : names) {
-            boolean isEverywhere = onEach(name).size() == brokers.size() && hasRetryTopic(name);
-            if (!isEverywhere) missing.add(catalog.get().everywhere(brokers, GroupConfig.named(name)));
+            boolean isEverywhere = onEach(name).size() == config.shards().size() && hasRetryTopic(name);
+            if (!isEverywhere) missing.add(catalog.get().everywhere(config.shards(), GroupConfig.named(name)));
         }
         if (missing.isEmpty() || !mayCreate() || !hasRoomFor(missing.size())) {
             whenDone.run();
@@ -114,8 +112,8 @@ public final class SubscriptionGroups {
     /// group is put: a group that exists has its retry topic, also if the node dies between the two records.
     void putRetryTopics(List<GroupConfig> configs) {
         var missing = new ArrayList<TopicConfig>();
-        for (var config : configs) {
-            if (!hasRetryTopic(config.name())) missing.add(catalog.get().everywhere(brokers, retryTopic(config)));
+        for (var group : configs) {
+            if (!hasRetryTopic(group.name())) missing.add(catalog.get().everywhere(config.shards(), retryTopic(group)));
         }
         if (!missing.isEmpty()) machine.propose(new StateChange.TopicsPut(missing), AppendListener.NOBODY);
     }
@@ -136,7 +134,10 @@ public final class SubscriptionGroups {
     }
 
     private boolean hasRetryTopic(String group) {
-        return catalog.get().topicOnEach(brokers, Names.retryTopic(group)).size() == brokers.size();
+        return catalog.get()
+                        .topicOnEach(config.shards(), Names.retryTopic(group))
+                        .size()
+                == config.shards().size();
     }
 
     private static TopicConfig retryTopic(GroupConfig group) {

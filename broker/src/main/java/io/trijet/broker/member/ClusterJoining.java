@@ -6,6 +6,7 @@ import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
@@ -15,11 +16,12 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks the members of a cluster to take this node in, one after the other, until it is told to stop: `JoinRequests`
-/// decides. For a node whose data directory never belonged to a cluster, and which nobody configured as a member.
+/// Tells the members of a cluster how much room this node has, until it is told to stop, and may ask them to take it
+/// in, one after the other: `JoinRequests` decides. For a node whose data directory never belonged to a cluster, and
+/// which nobody configured as a member.
 ///
-/// The request is the address at which members reach this node, the answer why it has to wait: both as text, the
-/// answer empty for a node that is listed. Owned by one lane; `waitsFor` is for any thread.
+/// The answer to a `JoinMessage` that asks says why the node has to wait, as text; empty for a node that is listed.
+/// Owned by one lane; `waitsFor` is for any thread.
 public final class ClusterJoining {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterJoining.class);
     private static final long AGAIN_NANOS = Duration.ofMillis(500).toNanos();
@@ -31,18 +33,19 @@ public final class ClusterJoining {
     private final Environment environment;
     private final Lane lane;
     private final List<NodeId> members;
-    private final byte[] address;
+    private final Optional<Address> own;
     private int questions;
     private int unanswered;
     private boolean isOver;
     private volatile String waitsFor = "";
 
-    /// `members` are the others, at least one; `own` is the address at which they reach this node.
-    public ClusterJoining(List<NodeId> members, Address own, Environment environment, Lane lane) {
+    /// `members` are the others, at least one; `own` is the address at which they reach this node, and empty if it
+    /// waits for an operator.
+    public ClusterJoining(List<NodeId> members, Optional<Address> own, Environment environment, Lane lane) {
         this.members = List.copyOf(members);
         this.environment = environment;
         this.lane = lane;
-        address = own.toString().getBytes(StandardCharsets.UTF_8);
+        this.own = own;
     }
 
     /// On the lane.
@@ -65,10 +68,20 @@ public final class ClusterJoining {
 
     private void ask() {
         if (isOver) return;
-        if (unanswered++ == PATIENCE * members.size())
+        if (own.isPresent() && unanswered++ == PATIENCE * members.size())
             say("none of " + members + " answers. Start them, with the same cluster-id and secret-file");
-        var member = members.get(questions++ % members.size());
-        environment.network().send(member, Network.JOINING, MemorySegment.ofArray(address), MemorySegment.NULL);
+        var asked = members.get(questions++ % members.size());
+        try {
+            var disk = DiskReport.of(
+                    environment.disk().totalBytes(), environment.disk().usableBytes(), List.of());
+            for (var member : members) {
+                var message = new JoinMessage(disk, own.filter(_ -> member.equals(asked)));
+                environment.network().send(member, Network.JOINING, message.encode(), MemorySegment.NULL);
+            }
+        } catch (IOException e) {
+            unanswered = 0;
+            say("its disk does not tell how much room it has: " + e.getMessage());
+        }
         lane.at(environment.clock().nanos() + AGAIN_NANOS, this::ask);
     }
 

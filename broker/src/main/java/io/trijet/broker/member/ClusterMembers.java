@@ -57,6 +57,13 @@ public final class ClusterMembers implements Feature {
             log(next.toString(), refusal);
             return;
         }
+        // The leader may not have heard of a new node's disk.
+        var lack = disks.usage().objection(context.config().nodes().list(), next);
+        if (lack.isPresent()) refusal.accept(lack);
+        else passOn(next, refusal);
+    }
+
+    private void passOn(NodeList next, Consumer<Optional<String>> refusal) {
         parts.router()
                 .ask(
                         context.number(),

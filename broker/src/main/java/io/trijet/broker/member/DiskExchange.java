@@ -38,9 +38,10 @@ public final class DiskExchange implements Feature {
     public void everySecond() {
         var config = context.config();
         long total = housekeeping.diskBytes();
-        if (config.nodes().list().isAsFormed() || total <= 0) return;
-        var own = new DiskReport(total, Math.max(0, total - housekeeping.diskFreeBytes()), reports.ownBytes());
+        if (total <= 0) return;
+        var own = DiskReport.of(total, housekeeping.diskFreeBytes(), reports.ownBytes());
         reports.tell(config.self(), own);
+        if (config.nodes().list().isAsFormed()) return;
         var bytes = own.encode();
         for (var member : config.members())
             if (!member.node().equals(config.self())) network.send(member.node(), CHANNEL, bytes, MemorySegment.NULL);

@@ -8,7 +8,6 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /// What a node tells the others of its disk. `shardBytes` is what it stores of each shard, by number.
 ///
@@ -27,6 +26,20 @@ record DiskReport(long totalBytes, long usedBytes, List<Long> shardBytes) {
         shardBytes = List.copyOf(shardBytes);
     }
 
+    /// From what the file system says. Some network file systems claim exbibytes, others nothing.
+    static DiskReport of(long totalBytes, long usableBytes, List<Long> shardBytes) {
+        long total = totalBytes <= 0 ? MOST_BYTES : Math.min(totalBytes, MOST_BYTES);
+        return new DiskReport(total, Math.clamp(totalBytes - usableBytes, 0, total), shardBytes);
+    }
+
+    boolean isPossible() {
+        return totalBytes > 0
+                && totalBytes <= MOST_BYTES
+                && usedBytes >= 0
+                && usedBytes <= totalBytes
+                && shardBytes.stream().allMatch(bytes -> bytes >= 0 && bytes <= MOST_BYTES);
+    }
+
     /// 0 for a shard that the node does not have yet.
     long bytesOf(int shard) {
         return shard < shardBytes.size() ? shardBytes.get(shard) : 0;
@@ -34,9 +47,8 @@ record DiskReport(long totalBytes, long usedBytes, List<Long> shardBytes) {
 
     MemorySegment encode() {
         var bytes = MemorySegment.ofArray(new byte[Long.BYTES * (FIXED + shardBytes.size())]);
-        // Some network file systems claim exbibytes.
-        bytes.setAtIndex(LONG, 0, Math.min(totalBytes, MOST_BYTES));
-        bytes.setAtIndex(LONG, 1, Math.min(usedBytes, MOST_BYTES));
+        bytes.setAtIndex(LONG, 0, totalBytes);
+        bytes.setAtIndex(LONG, 1, usedBytes);
         for (int shard = 0; shard < shardBytes.size(); shard++)
             bytes.setAtIndex(LONG, FIXED + shard, shardBytes.get(shard));
         return bytes;
@@ -48,9 +60,7 @@ record DiskReport(long totalBytes, long usedBytes, List<Long> shardBytes) {
         boolean isWhole = bytes.byteSize() % Long.BYTES == 0;
         if (!isWhole || count < FIXED || count > FIXED + NodeConfig.MAX_SHARDS) return Optional.empty();
         long[] values = bytes.toArray(LONG);
-        boolean arePossible = LongStream.of(values).allMatch(value -> value >= 0 && value <= MOST_BYTES);
-        if (!arePossible || values[0] == 0 || values[1] > values[0]) return Optional.empty();
         var shardBytes = Arrays.stream(values, FIXED, values.length).boxed().toList();
-        return Optional.of(new DiskReport(values[0], values[1], shardBytes));
+        return Optional.of(new DiskReport(values[0], values[1], shardBytes)).filter(DiskReport::isPossible);
     }
 }

@@ -28,7 +28,7 @@ public final class DiskReports {
     public DiskReports(NodeConfig config, Clock clock) {
         this.config = config;
         this.clock = clock;
-        ownBytes = new AtomicLongArray(config.shards().size());
+        ownBytes = new AtomicLongArray(NodeConfig.MAX_SHARDS);
     }
 
     /// This node stores so much of the shard with this number.
@@ -37,11 +37,16 @@ public final class DiskReports {
     }
 
     List<Long> ownBytes() {
-        return IntStream.range(0, ownBytes.length()).mapToObj(ownBytes::get).toList();
+        return IntStream.range(0, config.shards().size())
+                .mapToObj(ownBytes::get)
+                .toList();
     }
 
     void tell(NodeId node, DiskReport report) {
-        heard.put(node, new Heard(report, clock.nanos()));
+        long now = clock.nanos();
+        // Nodes that are no members come and go.
+        if (heard.put(node, new Heard(report, now)) == null)
+            heard.values().removeIf(last -> now - last.atNanos() >= VALID_NANOS);
     }
 
     /// Of the nodes that have reported lately.
@@ -54,8 +59,8 @@ public final class DiskReports {
         return new DiskUsage(reports, config.settings().retention().earlyPercent());
     }
 
-    /// For people: why the node's disk is too small for the copies that it is still to get; empty if it is not. A new
-    /// node reports only once it belongs to the cluster, so nobody could refuse it before.
+    /// For people: why the node's disk is too small for the copies that it is still to get; empty if it is not. A node
+    /// that was added before it was started could not be refused.
     public Optional<String> lackOfRoom(NodeId node) {
         return usage().lackOfRoom(config.nodes().list(), node);
     }

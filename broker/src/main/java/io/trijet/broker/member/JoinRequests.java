@@ -7,10 +7,10 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.config.NodeList.Listed;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Takes nodes into the cluster that ask for it (`ClusterJoining`), as `trijet node add` does: `JoinRule`. Every
-/// member does this, whoever leads. Owned by one lane.
+/// member does this, whoever leads, and notes what all new nodes tell of their disks. Owned by one lane.
 ///
 /// Nothing is remembered but who asked within the last seconds: a request that is lost, or whose member dies, comes
 /// again, and one that comes twice finds the node listed.
@@ -32,14 +32,14 @@ public final class JoinRequests {
     /// Longer than a node takes to ask every member.
     private static final long REMEMBERED_NANOS = Duration.ofSeconds(20).toNanos();
 
-    private static final int LONGEST = 300;
-    /// Both become part of the list, whose text has blanks and commas between its parts.
+    /// It becomes part of the list, whose text has blanks and commas between its parts.
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_.-]{1,127}");
 
-    private static final Pattern HOST = Pattern.compile("[A-Za-z0-9_.:\\[\\]-]+");
-    private static final int MOST_ASKING = 31;
+    private static final int MOST_ASKING = NodeConfig.MAX_MEMBERS;
 
     private final Cluster cluster;
+    private final NodeConfig config;
+    private final DiskReports disks;
     private final Network network;
     private final Lane lane;
     private final Environment environment;
@@ -60,7 +60,9 @@ public final class JoinRequests {
         void change(NodeList next, Consumer<Optional<String>> refusal);
     }
 
-    public JoinRequests(Cluster cluster, Environment environment, Lane lane) {
+    public JoinRequests(Cluster cluster, NodeConfig config, DiskReports disks, Environment environment, Lane lane) {
+        this.config = config;
+        this.disks = disks;
         this.cluster = cluster;
         this.environment = environment;
         this.lane = lane;
@@ -72,17 +74,14 @@ public final class JoinRequests {
     }
 
     private void received(NodeId from, MemorySegment message) {
-        try {
-            if (message.byteSize() > LONGEST) throw new IllegalArgumentException("too long");
-            var text = new String(message.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
-            var address = Address.parse(text);
-            boolean isNode = NODE.matcher(from.name()).matches()
-                    && HOST.matcher(address.host()).matches();
-            if (!isNode) throw new IllegalArgumentException("no name or address of a node");
-            asked(from, address);
-        } catch (IllegalArgumentException _) {
+        var told = JoinMessage.decode(message)
+                .filter(_ -> NODE.matcher(from.name()).matches());
+        if (told.isEmpty()) {
             environment.meter().add(BrokerMetric.REQUESTS_MALFORMED, 1);
+            return;
         }
+        disks.tell(from, told.get().disk());
+        told.get().address().ifPresent(address -> asked(from, address));
     }
 
     private void asked(NodeId node, Address address) {
@@ -97,7 +96,8 @@ public final class JoinRequests {
     private void decide() {
         var addresses = new TreeMap<NodeId, Address>();
         asking.forEach((node, request) -> addresses.put(node, request.address()));
-        var decision = JoinRule.of(cluster.nodes(), addresses);
+        var before = cluster.nodes();
+        var decision = JoinRule.of(before, addresses, config.added().count(before));
         refusals = decision.refusals();
         decision.next().ifPresent(this::change);
     }

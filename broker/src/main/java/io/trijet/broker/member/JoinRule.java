@@ -23,7 +23,8 @@ final class JoinRule {
     record Decision(Optional<NodeList> next, SortedMap<NodeId, String> refusals) {}
 
     /// `asking`: the nodes with the addresses at which members reach them. Those that are listed are passed over.
-    static Decision of(NodeList before, SortedMap<NodeId, Address> asking) {
+    /// The cluster has so many `shards`.
+    static Decision of(NodeList before, SortedMap<NodeId, Address> asking, int shards) {
         var refusals = new TreeMap<NodeId, String>();
         var coming = new TreeMap<>(asking);
         for (var listed : before.present()) coming.remove(listed.node());
@@ -32,7 +33,7 @@ final class JoinRule {
             if (address != null) refusals.put(node, removed(node, address));
         }
         while (!coming.isEmpty()) {
-            var next = with(before, coming);
+            var next = with(before, coming, shards);
             var refusal = NodeListRule.objection(
                     before, before.nodes().stream().map(Listed::node).toList(), next);
             if (refusal.isEmpty()) return new Decision(Optional.of(next), refusals);
@@ -41,10 +42,11 @@ final class JoinRule {
         return new Decision(Optional.empty(), refusals);
     }
 
-    private static NodeList with(NodeList before, SortedMap<NodeId, Address> coming) {
+    private static NodeList with(NodeList before, SortedMap<NodeId, Address> coming, int shards) {
         var voters = new TreeSet<>(before.with(Role.VOTER));
         voters.addAll(coming.keySet());
-        return before.after(voters, coming, new TreeSet<>());
+        return before.after(voters, coming, new TreeSet<>())
+                .withCopies(GrowthRule.copies(before, voters.size()), shards);
     }
 
     private static String removed(NodeId node, Address address) {

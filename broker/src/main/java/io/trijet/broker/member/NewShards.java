@@ -17,7 +17,6 @@ import io.trijet.shard.state.StateMachine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -41,7 +40,10 @@ public final class NewShards implements Feature {
     private final KnownLeaders leaders;
     private final StateMachine machine;
     private final BooleanSupplier leads;
-    private OptionalLong readableSince = OptionalLong.empty();
+    /// Those that only consumers know.
+    private List<String> waiting = List.of();
+
+    private long waitingSinceNanos;
     private boolean isAsked;
 
     public NewShards(
@@ -62,15 +64,17 @@ public final class NewShards implements Feature {
     @Override
     public void everySecond() {
         var list = context.config().nodes().list();
-        boolean isReadable = !list.shards(Stage.READABLE).isEmpty();
-        if (!isReadable || !leads.getAsBoolean()) readableSince = OptionalLong.empty();
-        if (list.added().isEmpty() || isAsked || !leads.getAsBoolean()) return;
+        if (list.added().isEmpty()) return;
+        var readable = list.shards(Stage.READABLE);
         long now = context.clock().nanos();
-        if (isReadable && readableSince.isEmpty()) readableSince = OptionalLong.of(now);
+        // The wait begins anew with each further one.
+        if (!readable.equals(waiting) || !leads.getAsBoolean()) waitingSinceNanos = now;
+        waiting = readable;
+        if (isAsked || !leads.getAsBoolean()) return;
         var coming = list.shards(Stage.COMING);
-        if (readableSince.isPresent() && now - readableSince.getAsLong() >= CONSUMERS_FIRST_NANOS)
+        if (!readable.isEmpty() && now - waitingSinceNanos >= CONSUMERS_FIRST_NANOS)
             change(list.with(Stage.READABLE, Stage.OPEN));
-        else if (!coming.isEmpty() && !isReadable && coming.stream().allMatch(this::isEverywhere)) open(list, coming);
+        else if (!coming.isEmpty() && coming.stream().allMatch(this::isEverywhere)) open(list, coming);
     }
 
     private void open(NodeList list, List<String> coming) {

@@ -18,6 +18,7 @@ import io.trijet.broker.member.Departures;
 import io.trijet.broker.member.DiskBalance;
 import io.trijet.broker.member.DiskExchange;
 import io.trijet.broker.member.NewShards;
+import io.trijet.broker.member.ShardGrowth;
 import io.trijet.broker.route.AddressExchange;
 import io.trijet.broker.route.NameServer;
 import io.trijet.broker.settings.SettingsAdministration;
@@ -45,6 +46,12 @@ final class ClusterFeatures {
                 new DiskExchange(context, services.storage().housekeeping(), cluster.disks()),
                 new DiskBalance(
                         context, members, cluster.disks(), cluster.nodes()::isFulfilled, services.leadership()::isHere),
+                new ShardGrowth(
+                        context,
+                        members,
+                        services.node().routes().foreign()::names,
+                        () -> services.leadership().isHere()
+                                && cluster.nodes().isFulfilled(config.nodes().list())),
                 new NewShards(
                         context,
                         members,

@@ -27,7 +27,7 @@ final class Features {
         var locks = queueLocks(services);
         var groups = new SubscriptionGroups(context.config(), state.catalog(), state.topics(), state.machine());
         var sends = sendHandler(services, groups, maker, locks);
-        var deletions = new CatalogDeletions(state.machine(), context.config().shards());
+        var deletions = new CatalogDeletions(state.machine(), context.config()::shards);
         var features = new ArrayList<Feature>();
         features.add(locks);
         features.addAll(ofTransactions(services));

@@ -35,6 +35,8 @@ public final class KnownNodes {
     private volatile Set<NodeId> formedWith = Set.of();
     private volatile Set<NodeId> wanted = Set.of();
     private volatile boolean hasLeft;
+    /// The last one that was written.
+    private volatile NodeList stored = NodeList.AS_FORMED;
     /// Why this process can follow the cluster no more; empty if it can.
     private volatile String trouble = "";
 
@@ -85,6 +87,7 @@ public final class KnownNodes {
     public void begin(Collection<NodeId> initialMembers) {
         formedWith = Set.copyOf(initialMembers);
         var list = config.nodes().list();
+        stored = list;
         wanted = list.with(Role.VOTER);
         connect(NodeList.AS_FORMED, list);
     }
@@ -102,6 +105,11 @@ public final class KnownNodes {
     /// True once this node has heard that it was removed. It hears nothing more.
     public boolean hasLeft() {
         return hasLeft;
+    }
+
+    /// True if the next start will know that the cluster has this shard.
+    boolean isStored(String shard) {
+        return stored.added().stream().anyMatch(added -> added.name().equals(shard));
     }
 
     /// Often the same.
@@ -157,6 +165,7 @@ public final class KnownNodes {
     private void remember(NodeList list) {
         try {
             StoredNodes.write(environment.disk(), list);
+            stored = list;
         } catch (IOException e) {
             LOG.warn("the list of nodes was not written why={}", e.toString());
         }

@@ -14,6 +14,7 @@ import io.trijet.storage.LogIdentity;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// The data directory of a node: formats it, takes it for a process, and makes room in it for shards that the
 /// cluster got later.
@@ -45,15 +46,20 @@ public final class NodeDirectory {
     }
 
     private void formatLogsFrom(int first) throws IOException {
-        for (int number = first; number < config.shards().size(); number++) {
-            var context = new StorageContext(
-                    DataDirectory.shard(environment.disk(), number),
-                    environment.lanes().apply(config.shards().get(number)),
-                    environment.clock(),
-                    environment.meter());
-            var identity = new LogIdentity(config.clusterId(), config.shards().get(number));
-            CommitLog.format(context, identity, config.settings().storage());
-        }
+        for (int number = first; number < config.shards().size(); number++)
+            formatLog(config.shards().get(number), number);
+    }
+
+    private void formatLog(String shard, int number) throws IOException {
+        var context = new StorageContext(
+                DataDirectory.shard(environment.disk(), number),
+                environment.lanes().apply(shard),
+                environment.clock(),
+                environment.meter());
+        CommitLog.format(
+                context,
+                new LogIdentity(config.clusterId(), shard),
+                config.settings().storage());
     }
 
     private Identity identity(long directoryId) {
@@ -80,10 +86,24 @@ public final class NodeDirectory {
         return found;
     }
 
+    /// The same for the next shard, while the node runs.
+    void add(String shard, int number) throws IOException {
+        var found = DataDirectory.identity(environment.disk())
+                .orElseThrow(() -> new IOException("the data directory is not formatted any more"));
+        formatLog(shard, number);
+        var before = config.shards().subList(0, number);
+        DataDirectory.grow(
+                environment.disk(),
+                found,
+                Stream.concat(before.stream(), Stream.of(shard)).toList());
+    }
+
     /// The members of one shard, the first of which is open.
-    public Membership members(int number, Membership ofCluster) throws IOException {
+    Membership members(int number, Membership ofCluster) throws IOException {
         var leader = config.initialMemberOf(number);
-        if (config.added().of(number).isEmpty()) return ofCluster.ledBy(leader);
+        boolean isAdded =
+                number >= config.shards().size() || config.added().of(number).isPresent();
+        if (!isAdded) return ofCluster.ledBy(leader);
         var memory = DataDirectory.shard(environment.disk(), 0).directory("replication");
         return ofCluster.ofLater(ReplicationFactory.directoryId(memory, ofCluster.directoryId()), leader);
     }

@@ -38,7 +38,7 @@ public record NodeParts(
         SummedGauges gauges) {
     public static NodeParts of(NodeConfig config, NodeClock clock, FailureDetector detector) throws IOException {
         var environment = clock.environment();
-        var leads = new ShardLeaders(config.shards().size(), environment.clock().nanos());
+        var leads = new ShardLeaders(environment.clock().nanos());
         var leaders = new KnownLeaders(config, leads, detector, environment.clock());
         detector.claim(leaders::claims);
         var addresses = new ClientAddresses(config);
@@ -48,7 +48,7 @@ public record NodeParts(
         catalog.listen(() -> config.live().change(catalog.shown().settings().changesOf(config.self())));
         var level = FeatureLevel.open(environment.disk());
         var access = new AccessControl(config.settings().access(), config.cluster(), catalog, level, environment);
-        var quotas = new Quotas(config.shards(), environment, first);
+        var quotas = new Quotas(config::shards, environment, first);
         quotas.follow(catalog);
         return new NodeParts(
                 config,
@@ -58,7 +58,7 @@ public record NodeParts(
                 new NodeRequests(
                         new RequestRouter(
                                 config,
-                                new ShardSelector(config.shards(), leads, addresses),
+                                new ShardSelector(config, leads, addresses),
                                 access,
                                 quotas,
                                 new RequestFrames(environment),
@@ -74,6 +74,6 @@ public record NodeParts(
                         level,
                         new KnownNodes(config, environment),
                         new DiskReports(config, environment.clock())),
-                new SummedGauges(environment.meter(), config.shards().size()));
+                new SummedGauges(environment.meter()));
     }
 }

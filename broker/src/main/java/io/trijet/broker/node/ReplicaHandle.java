@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
+import io.trijet.broker.feature.Feature;
 import io.trijet.broker.log.BackupPiece;
 import io.trijet.broker.log.ChecksumCaller;
 import io.trijet.broker.log.ChecksumRuns;
@@ -121,6 +122,11 @@ public final class ReplicaHandle implements ShardEndpoint {
     /// The cluster has these nodes now: see `Replication.become`.
     public void become(List<Optional<NodeId>> numbered, NodeId preferred) {
         lane.post(() -> replication.become(numbered, preferred));
+    }
+
+    /// Of the first shard, on its lane: see `Feature.shardAdded`.
+    void shardAdded() {
+        parts.features().forEach(Feature::shardAdded);
     }
 
     /// See `Replication.found`.

@@ -62,25 +62,24 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /// Opens one shard's log and indexes, and assembles everything that uses them.
-public final class ShardAssembly {
+final class ShardAssembly {
     private final ReplicationOpener opener;
     private final NodeParts node;
     private final NodeConfig config;
     private final Membership membership;
     private final ShardContext context;
 
-    public ShardAssembly(NodeParts node, int number, Membership membership, ReplicationOpener opener) {
+    ShardAssembly(NodeParts node, String shard, int number, Membership membership, ReplicationOpener opener) {
         this.opener = opener;
         this.node = node;
         this.config = node.config();
         this.membership = membership;
-        var shard = config.shards().get(number);
         var environment = node.environment();
         this.context = new ShardContext(
                 config, shard, number, environment, environment.lanes().apply(shard));
     }
 
-    public ShardParts build() throws IOException {
+    ShardParts build() throws IOException {
         var disk = DataDirectory.shard(context.environment().disk(), context.number());
         var files = new StorageContext(
                 disk, context.lane(), context.clock(), node.gauges().of(context.number()));

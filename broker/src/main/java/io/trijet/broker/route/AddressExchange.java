@@ -11,12 +11,14 @@ import java.lang.foreign.MemorySegment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Tells the other members at which addresses clients reach this node's shards, and hears theirs.
 ///
-/// Owned by the first shard's lane. Whoever is connected is told, and asked until it answers. A member of an
-/// earlier version does not listen on this channel and never answers: it is asked a few times, and then taken
-/// to have one address for all shards.
+/// Owned by the first shard's lane. Whoever is connected is told, and asked until it answers, and again when this node
+/// has got a shard. A member of an earlier version does not listen on this channel and never answers: it is asked a
+/// few times, and then taken to have one address for all shards.
 public final class AddressExchange implements Feature {
     /// No shard can have this name.
     static final String CHANNEL = "client addresses";
@@ -29,6 +31,7 @@ public final class AddressExchange implements Feature {
     private final Network network;
     /// How often a member was asked since it was connected and has not answered.
     private final Map<NodeId, Integer> asked = new HashMap<>();
+    private final Set<NodeId> connected = new TreeSet<>();
 
     public AddressExchange(ShardContext context, ClientAddresses addresses) {
         this.context = context;
@@ -39,6 +42,17 @@ public final class AddressExchange implements Feature {
     @Override
     public void start() {
         network.onReceive(CHANNEL, context.lane(), new Incoming());
+    }
+
+    @Override
+    public void shardAdded() {
+        addresses.tell(context.config().self(), context.config().shardAddresses());
+        connected.forEach(this::askAnew);
+    }
+
+    private void askAnew(NodeId member) {
+        boolean isAsked = asked.put(member, 0) != null;
+        if (!isAsked) ask(member);
     }
 
     private void ask(NodeId member) {
@@ -78,12 +92,13 @@ public final class AddressExchange implements Feature {
         @Override
         public void connected(NodeId member) {
             addresses.connected(member);
-            boolean isAsked = asked.put(member, 0) != null;
-            if (!isAsked) ask(member);
+            connected.add(member);
+            askAnew(member);
         }
 
         @Override
         public void lost(NodeId member) {
+            connected.remove(member);
             addresses.lost(member);
         }
     }

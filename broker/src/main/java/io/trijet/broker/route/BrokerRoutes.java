@@ -95,7 +95,9 @@ final class BrokerRoutes {
         var addresses = new TreeMap<Long, String>();
         for (var member : config.members()) {
             boolean leads = leader.equals(Optional.of(member.node()));
-            boolean isThere = config.nodes().keeps(number, member.node()) && leaders.isHeard(member.node());
+            boolean isThere = config.nodes().keeps(number, member.node())
+                    && leaders.isHeard(member.node())
+                    && leaders.hasOpened(member.node(), number);
             if (!leads && !isThere) continue;
             long id = leads ? 0 : config.numberOf(member.node()) + 1;
             addresses.put(id, clients.of(member.node(), number).toString());

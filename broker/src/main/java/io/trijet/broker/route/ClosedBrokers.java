@@ -13,7 +13,6 @@ import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.topic.ClusterTopics;
-import java.util.List;
 import java.util.Set;
 
 /// Broker names whose routes have no write permission, so that producers use the others (205, 327). The broker
@@ -28,7 +27,7 @@ final class ClosedBrokers {
     private final StateMachine machine;
     private final StateProposals changes;
     private final ClusterTopics topics;
-    private final List<String> brokers;
+    private final NodeConfig config;
     private final ForeignBrokers foreign;
 
     ClosedBrokers(
@@ -40,7 +39,7 @@ final class ClosedBrokers {
         this.machine = machine;
         this.changes = changes;
         this.topics = topics;
-        brokers = config.shards();
+        this.config = config;
         this.foreign = foreign;
     }
 
@@ -51,6 +50,7 @@ final class ClosedBrokers {
     /// Never the last one: nobody could send any more.
     void wipe(CatalogRequest.WipeWritePermission request, Exchange exchange) {
         var broker = request.brokerName();
+        var brokers = config.shards();
         boolean isLast = brokers.contains(broker)
                 && brokers.stream().allMatch(name -> name.equals(broker) || names().contains(name));
         if (isLast) {
@@ -70,7 +70,7 @@ final class ClosedBrokers {
 
     /// Told is how many topics the broker name has; none for one that is not known.
     private void change(String broker, String countName, StateChange change, Exchange exchange) {
-        boolean isOwn = brokers.contains(broker);
+        boolean isOwn = config.shards().contains(broker);
         boolean isKnown = isOwn || foreign.names().contains(broker) || names().contains(broker);
         int count = isOwn ? topics.of(broker).all().size() : foreign.topicCount(broker);
         var answer = Response.ok(Fields.of(countName, Integer.toString(count)));

@@ -122,7 +122,7 @@ public final class NameServer implements Feature {
     /// server.
     private boolean isIncomplete(Exchange exchange) {
         boolean isOutdated = context.config().added().areMissed();
-        if (isOutdated) exchange.abandon("this node gets a broker name with its next start");
+        if (isOutdated) exchange.abandon("this node has not opened all broker names yet");
         else if (!foreign.areComplete())
             exchange.abandon("brokers of another cluster have yet to register with this node again");
         return isOutdated || !foreign.areComplete();

@@ -3,6 +3,7 @@ package io.trijet.broker.view;
 
 import io.trijet.environment.Meter;
 import io.trijet.environment.Metric;
+import io.trijet.shard.config.NodeConfig;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,16 +14,15 @@ public final class SummedGauges {
     private record Parts(AtomicLongArray ofShard, AtomicLong sum) {}
 
     private final Meter meter;
-    private final int shards;
     private final Map<Metric, Parts> parts = new ConcurrentHashMap<>();
 
-    public SummedGauges(Meter meter, int shards) {
+    public SummedGauges(Meter meter) {
         this.meter = meter;
-        this.shards = shards;
     }
 
     public void set(Metric metric, int shardNumber, long value) {
-        var known = parts.computeIfAbsent(metric, _ -> new Parts(new AtomicLongArray(shards), new AtomicLong()));
+        var known = parts.computeIfAbsent(
+                metric, _ -> new Parts(new AtomicLongArray(NodeConfig.MAX_SHARDS), new AtomicLong()));
         long before = known.ofShard.getAndSet(shardNumber, value);
         meter.set(metric, known.sum.addAndGet(value - before));
     }

@@ -25,11 +25,11 @@ final class JoinRuleTest {
     private static JoinRule.Decision asked(NodeList before, int... nodes) {
         var asking = new TreeMap<NodeId, Address>();
         for (int node : nodes) asking.put(new NodeId("n" + node), new Address("h" + node, 1));
-        return JoinRule.of(before, asking);
+        return JoinRule.of(before, asking, 1);
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 2, 3", "3, 1, 4", "3, 2, 5", "1, 8, 9", "3, 9, 9"})
+    @CsvSource({"1, 2, 3", "3, 1, 4", "3, 2, 5", "1, 8, 9", "3, 9, 12", "5, 6, 9"})
     void as_many_vote_afterwards_as_a_cluster_may_have(int members, int asking, int voters) {
         var decision = asked(
                 formed(members), IntStream.range(members, members + asking).toArray());

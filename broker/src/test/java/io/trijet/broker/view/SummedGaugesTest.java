@@ -12,7 +12,7 @@ class SummedGaugesTest {
     @Test
     void a_node_shows_the_sum_of_its_groups() {
         var meter = new RecordingMeter();
-        var gauges = new SummedGauges(meter, 3);
+        var gauges = new SummedGauges(meter);
 
         gauges.set(BrokerMetric.PULLS_WAITING, 0, 5);
         gauges.set(BrokerMetric.PULLS_WAITING, 2, 7);
@@ -24,7 +24,7 @@ class SummedGaugesTest {
     @Test
     void a_whole_log_does_not_hide_the_damage_of_another() {
         var meter = new RecordingMeter();
-        var gauges = new SummedGauges(meter, 3);
+        var gauges = new SummedGauges(meter);
 
         gauges.of(0).set(StorageMetric.DAMAGED_RANGES, 2);
         gauges.of(1).set(StorageMetric.DAMAGED_RANGES, 0);

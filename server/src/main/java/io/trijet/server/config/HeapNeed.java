@@ -4,6 +4,7 @@ package io.trijet.server.config;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Estimates the heap that a node needs if its limits are reached: topics, consumer groups, offsets, locks and
 /// clients. Pure.
@@ -26,8 +27,15 @@ public final class HeapNeed {
         return BASE_BYTES
                 + TOPIC_BYTES * limits.get(Limit.MAX_TOPICS)
                 + GROUP_BYTES * limits.get(Limit.MAX_SUBSCRIPTION_GROUPS)
-                + ofQueues * config.shards().size()
+                + ofQueues * keptCount(config)
                 + limits.get(Limit.MAX_REGISTERED_BYTES);
+    }
+
+    /// A node has the offsets and locks of those broker names only whose messages it keeps.
+    private static long keptCount(NodeConfig config) {
+        return IntStream.range(0, config.shards().size())
+                .filter(shard -> config.nodes().keeps(shard, config.self()))
+                .count();
     }
 
     public static long mebibytes(NodeConfig config) {

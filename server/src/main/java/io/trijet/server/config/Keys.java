@@ -235,6 +235,12 @@ public final class Keys {
                     "when disks are unevenly used for so long, a copy moves, if not all have all; 0s: never",
                     Units::duration)
             .live();
+    public static final Key<Duration> ADD_BROKER_NAMES_AFTER = key(
+                    "add-broker-names-after",
+                    "30s",
+                    "so long after nodes were added the cluster gets a broker name for each, if not all have all; 0s: never",
+                    Units::duration)
+            .live();
     public static final Key<Boolean> AUTO_CREATE_TOPICS = key(
                     "auto-create-topics", "true", "a send creates its topic", Keys::truth)
             .alias("autoCreateTopicEnable")

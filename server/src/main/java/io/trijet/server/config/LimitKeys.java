@@ -55,7 +55,8 @@ final class LimitKeys {
         var limits = BrokerLimits.defaults()
                 .with(Limit.SLAVE_TIMEOUT, values.get(Keys.SLAVE_TIMEOUT))
                 .with(Limit.REPAIR_AFTER, orNever(values.get(Keys.REPAIR_AFTER)))
-                .with(Limit.BALANCE_AFTER, orNever(values.get(Keys.BALANCE_AFTER)));
+                .with(Limit.BALANCE_AFTER, orNever(values.get(Keys.BALANCE_AFTER)))
+                .with(Limit.ADD_BROKER_NAMES_AFTER, orNever(values.get(Keys.ADD_BROKER_NAMES_AFTER)));
         for (var each : OF_BROKER) limits = limits.with(each.limit, values.get(each.key));
         return limits;
     }

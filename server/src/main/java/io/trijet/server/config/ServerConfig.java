@@ -74,10 +74,9 @@ public record ServerConfig(
     /// An address for clients of one shard, by its number. If it is optional, the node also starts without it.
     public record ClientAddress(Address listen, int shard, boolean isOptional) {}
 
-    /// `areAllowed`: operators may change the nodes of the cluster by this one. `asks`: this node is new, and asks to
-    /// be
-    /// taken into the cluster.
-    public record NodeChanges(boolean areAllowed, boolean asks) {}
+    /// `areAllowed`: operators may change the nodes of the cluster by this one. `isNew`: `members` does not name this
+    /// node. `asks`: a new node asks to be taken into the cluster.
+    public record NodeChanges(boolean areAllowed, boolean isNew, boolean asks) {}
 
     /// Number of event loops, and how many requests may wait to change to the loop of a lane.
     public record Loops(int count, int laneLimit) {
@@ -148,7 +147,8 @@ public record ServerConfig(
     private static NodeChanges changes(Configuration values) {
         boolean isNamed =
                 values.get(Keys.MEMBERS).isEmpty() || values.get(Keys.MEMBERS).containsKey(values.get(Keys.NODE));
-        return new NodeChanges(values.get(Keys.VOTER_CHANGES), !isNamed && values.get(Keys.JOIN) == Keys.Joining.AUTO);
+        return new NodeChanges(
+                values.get(Keys.VOTER_CHANGES), !isNamed, !isNamed && values.get(Keys.JOIN) == Keys.Joining.AUTO);
     }
 
     private static ConfigException stranger(Configuration values) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,7 @@ final class BrokerCalls {
 
     private final RequestTaker broker;
     private final BiFunction<Frame, SignedText, Frame> signing;
-    private final List<String> shards;
+    private final Supplier<List<String>> shards;
     private final Limits limits;
     private final EventExecutor timer;
 
@@ -40,12 +41,12 @@ final class BrokerCalls {
     BrokerCalls(
             RequestTaker broker,
             BiFunction<Frame, SignedText, Frame> signing,
-            List<String> shards,
+            Supplier<List<String>> shards,
             Limits limits,
             EventExecutor timer) {
         this.broker = broker;
         this.signing = signing;
-        this.shards = List.copyOf(shards);
+        this.shards = shards;
         this.limits = limits;
         this.timer = timer;
     }
@@ -54,14 +55,14 @@ final class BrokerCalls {
         return limits;
     }
 
-    /// All broker names of the cluster.
+    /// All broker names that clients know now.
     List<String> brokerNames() {
-        return shards;
+        return shards.get();
     }
 
     /// Asks one broker name; empty if no answer came before the deadline. The body must stay as it is until then.
     void ask(Caller caller, String brokerName, Question question, Consumer<Optional<Frame>> whenKnown) {
-        int shard = shards.indexOf(brokerName);
+        int shard = shards.get().indexOf(brokerName);
         if (shard < 0) whenKnown.accept(Optional.empty());
         else ask(caller, shard, question, System.nanoTime() + caller.leftNanos(), whenKnown);
     }

@@ -46,7 +46,7 @@ public final class GrpcPort implements AutoCloseable {
     public record Parts(
             RequestTaker requests,
             BrokerNode broker,
-            List<String> brokerNames,
+            Supplier<List<String>> brokerNames,
             Limits limits,
             int mostCalls,
             Supplier<DelayLimits> delays,

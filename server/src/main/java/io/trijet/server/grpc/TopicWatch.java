@@ -46,10 +46,11 @@ final class TopicWatch {
         this.broker = broker;
         this.timer = timer;
         this.whenEmpty = whenEmpty;
-        for (var name : broker.brokerNames()) places.put(name, new Place());
     }
 
     void enter(RovingReceive receive) {
+        // The cluster may have got a broker name.
+        for (var name : broker.brokerNames()) places.computeIfAbsent(name, _ -> new Place());
         missed(receive, receive.wish().broker());
     }
 

@@ -57,7 +57,7 @@ final class BackupRoutes {
             throw new Problem(
                     409,
                     "Broker names are missing",
-                    "this node takes " + String.join(", ", node.added().lacking()) + " with its next start",
+                    "this node has not opened " + String.join(", ", node.added().lacking()) + " yet",
                     "restart it, or ask another node");
         return new BackupSource(
                 node.cluster(),

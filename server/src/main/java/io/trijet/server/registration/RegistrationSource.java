@@ -4,6 +4,7 @@ package io.trijet.server.registration;
 import io.trijet.broker.BrokerNode;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.shard.config.AddedShard;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.state.BrokerState;
 import java.util.Optional;
@@ -43,13 +44,15 @@ final class RegistrationSource {
                 .state()
                 .keyValues(BrokerState.CLOSED_BROKERS)
                 .containsKey(broker);
+        boolean isForConsumers =
+                node.nodeList().shards(AddedShard.Stage.READABLE).contains(broker);
         return Optional.of(new BrokerRegistration(
                 config.cluster(),
                 broker,
                 node.requests().addressOf(config.self(), broker),
                 leads ? 0 : config.numberOf(config.self()) + 1,
                 replication.leadership().term(),
-                topics.of(node.catalog(), isClosed)));
+                topics.of(node.catalog(), isClosed || isForConsumers)));
     }
 
     /// Where clients reach any member's replica of this broker name. For a member that has not told its address

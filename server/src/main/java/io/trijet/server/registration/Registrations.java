@@ -4,7 +4,6 @@ package io.trijet.server.registration;
 import io.trijet.broker.BrokerNode;
 import io.trijet.environment.Address;
 import io.trijet.environment.Meter;
-import io.trijet.shard.config.NodeConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,17 +30,15 @@ public final class Registrations implements AutoCloseable {
         this.meter = meter;
     }
 
-    /// Registers what this node has. Does nothing without name servers.
-    public void start(NodeConfig config, BrokerNode node) {
+    /// Keeps this broker name of the node registered from now on. Does nothing without name servers.
+    public void start(BrokerNode node, String broker) {
         for (var nameServer : settings.nameServers()) {
-            for (var broker : config.shards()) {
-                var source = new RegistrationSource(config, node, broker);
-                var link = new RegistrationLink(source, nameServer, settings.identity(), meter, stop);
-                links.add(link);
-                threads.add(Thread.ofVirtual()
-                        .name("register-" + broker + "-" + nameServer)
-                        .start(link));
-            }
+            var source = new RegistrationSource(node.config(), node, broker);
+            var link = new RegistrationLink(source, nameServer, settings.identity(), meter, stop);
+            links.add(link);
+            threads.add(Thread.ofVirtual()
+                    .name("register-" + broker + "-" + nameServer)
+                    .start(link));
         }
     }
 

@@ -47,7 +47,7 @@ final class BrokerCallsTest {
         return new BrokerCalls(
                 broker,
                 (frame, _) -> frame,
-                List.of("broker-a", "broker-b", "broker-c"),
+                () -> List.of("broker-a", "broker-b", "broker-c"),
                 Limits.DEFAULT,
                 GlobalEventExecutor.INSTANCE);
     }

@@ -18,7 +18,7 @@ public record AddedShard(String name, Stage stage, SortedMap<Integer, String> fo
 
     /// In this order, and never back.
     public enum Stage {
-        /// Each node takes it with its next start. Clients do not hear of it.
+        /// Each node opens a log for it. Clients do not hear of it.
         COMING,
         /// Consumers may read its queues, producers do not know them yet: so nobody misses the first messages.
         READABLE,

@@ -21,13 +21,14 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
 
     /// All shards that clients hear of.
     public List<String> open() {
+        if (nodes.list().added().isEmpty()) return shards;
         var coming = nodes.list().shards(Stage.COMING);
         return coming.isEmpty()
                 ? shards
                 : shards.stream().filter(shard -> !coming.contains(shard)).toList();
     }
 
-    /// Those that this process began without.
+    /// Those that this process has yet to open.
     public List<String> lacking() {
         var added = nodes.list().added();
         if (added.isEmpty() || shards.contains(added.getLast().name())) return List.of();
@@ -37,7 +38,7 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
                 .toList();
     }
 
-    /// Whether this process began without a shard that clients know: it was away all the time while that came.
+    /// Whether this process lacks a shard that clients know: it was away all the time while that came.
     public boolean areMissed() {
         var coming = nodes.list().shards(Stage.COMING);
         return lacking().stream().anyMatch(name -> !coming.contains(name));

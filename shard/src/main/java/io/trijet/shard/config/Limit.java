@@ -69,6 +69,8 @@ public enum Limit {
     REPAIR_AFTER(Duration.ofMinutes(30), Duration.ofDays(3650)),
     /// When disks are unevenly used for so long, copies move.
     BALANCE_AFTER(Duration.ofMinutes(10), Duration.ofDays(3650)),
+    /// When a cluster has had too few broker names for its nodes for so long, it gets more.
+    ADD_BROKER_NAMES_AFTER(Duration.ofSeconds(30), Duration.ofDays(3650)),
     /// How long a route request waits for an election.
     ROUTE_HOLD(Duration.ofSeconds(2), Duration.ofMillis(2900));
 

@@ -14,17 +14,19 @@ import io.trijet.shard.timer.DelayLimits;
 import io.trijet.storage.Retention;
 import io.trijet.storage.StorageConfig;
 import io.trijet.storage.index.IndexConfig;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Configuration of one node and its cluster. `cluster`, `clusterId`, `members`, `shards`, `mode` and the limits
-/// are equal on all members; only `self` differs. All of it stays as it is while the node runs, but for `nodes`,
-/// which begin as the configured members, and the settings.
+/// are equal on all members; only `self` differs. All of it stays as it is while the node runs, but for `nodes`
+/// and `names`, which begin as the configured members and shards, and the settings.
 ///
-/// `shards` are in the order of their numbers. The first holds what is the cluster's (topics, subscription
+/// Shards are in the order of their numbers. The first holds what is the cluster's (topics, subscription
 /// groups, key values), each holds its own queues' messages, offsets and locks. A shard that was just formed
 /// is led by the member of its number, counted round.
 ///
@@ -37,7 +39,7 @@ public record NodeConfig(
         String clusterId,
         NodeId self,
         ClusterNodes nodes,
-        List<String> shards,
+        ShardNames names,
         ReplicationMode mode,
         LiveSettings live,
         List<Address> addresses) {
@@ -60,9 +62,10 @@ public record NodeConfig(
     private static final Set<String> RESERVED = Set.of(FailureDetector.CHANNEL, FORWARD_CHANNEL, CLIENTS_CHANNEL);
 
     public NodeConfig {
-        shards = List.copyOf(shards);
+        var shards = names.now();
         addresses = List.copyOf(addresses);
-        if (!addresses.isEmpty() && addresses.size() < shards.size())
+        if (!addresses.isEmpty()
+                && addresses.size() < shards.size() - nodes.list().added().size())
             throw new IllegalArgumentException(shards.size() + " broker names, and client addresses " + addresses);
         if (cluster.isBlank()) throw new IllegalArgumentException("cluster name is empty");
         if (clusterId.isBlank()) throw new IllegalArgumentException("cluster id is empty");
@@ -79,7 +82,7 @@ public record NodeConfig(
             ReplicationMode mode,
             LiveSettings live,
             List<Address> shardAddresses) {
-        this(cluster, clusterId, self, new ClusterNodes(members), shards, mode, live, shardAddresses);
+        this(cluster, clusterId, self, new ClusterNodes(members), new ShardNames(shards), mode, live, shardAddresses);
     }
 
     /// The settings stay as they are.
@@ -209,26 +212,40 @@ public record NodeConfig(
         }
     }
 
+    /// Those of now: whoever keeps the list longer than for a request misses the shards that come later.
+    public List<String> shards() {
+        return names.now();
+    }
+
     /// The same with the shards that the cluster got since it was formed, as this node last heard.
     public NodeConfig grown() {
-        var all = new ArrayList<>(shards);
-        for (var shard : nodes.list().added()) if (!all.contains(shard.name())) all.add(shard.name());
-        if (all.size() == shards.size()) return this;
-        var reached = new ArrayList<>(addresses);
-        // At the first address all can be reached by their names.
-        while (!reached.isEmpty() && reached.size() < all.size()) reached.add(reached.getFirst());
-        return new NodeConfig(cluster, clusterId, self, nodes, all, mode, live, reached);
+        return grown(_ -> true);
+    }
+
+    /// The same with those of them that come before the first one that is not `wanted`.
+    public NodeConfig grown(Predicate<AddedShard> wanted) {
+        var added = nodes.list().added().stream().takeWhile(wanted).map(AddedShard::name);
+        var all = Stream.concat(shards().stream(), added).distinct().toList();
+        return new NodeConfig(cluster, clusterId, self, nodes, new ShardNames(all), mode, live, addresses);
     }
 
     /// Where clients reach the shards of this node, in the order of their numbers; empty if all have the member's
     /// one address.
     public List<Address> shardAddresses() {
-        return addresses.isEmpty() ? addresses : addresses.subList(0, shards.size());
+        if (addresses.isEmpty()) return addresses;
+        return IntStream.range(0, shards().size()).mapToObj(this::addressOf).toList();
+    }
+
+    /// Where clients reach the shard with this number on this node. At the first address all can be reached by
+    /// their names.
+    public Address addressOf(int shardNumber) {
+        if (addresses.isEmpty()) return own().broker();
+        return addresses.get(shardNumber < addresses.size() ? shardNumber : 0);
     }
 
     /// What has become of the shards that the cluster got since it was formed.
     public AddedShards added() {
-        return new AddedShards(shards, nodes);
+        return new AddedShards(shards(), nodes);
     }
 
     /// Those of now.
@@ -267,7 +284,7 @@ public record NodeConfig(
 
     /// The shard's number, which is the same on all members: its place in `shards`; -1 for a name that is none.
     public int shardNumber(String shard) {
-        return shards.indexOf(shard);
+        return shards().indexOf(shard);
     }
 
     /// True if members elect their leader, so that a request without one waits for it. Otherwise an operator

@@ -79,9 +79,13 @@ public final class Forwarder {
         boot = environment.randomness().nextLong();
     }
 
-    /// Starts to receive. `entrances` are the shards in the order of their numbers.
-    public void start(List<? extends ShardEndpoint> entrances) {
+    /// The shards in the order of their numbers. Before `start`, and when one was added.
+    public void open(List<? extends ShardEndpoint> entrances) {
         shards = List.copyOf(entrances);
+    }
+
+    /// Starts to receive.
+    public void start() {
         network.onReceive(CHANNEL, lane, new Incoming());
     }
 

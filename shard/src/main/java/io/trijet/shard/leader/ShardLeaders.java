@@ -2,6 +2,7 @@
 package io.trijet.shard.leader;
 
 import io.trijet.environment.NodeId;
+import io.trijet.shard.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,17 +19,14 @@ public final class ShardLeaders {
     private final AtomicReferenceArray<Lead> leads;
     private final List<Runnable> listeners = new ArrayList<>();
 
-    public ShardLeaders(int shards, long nowNanos) {
-        leads = new AtomicReferenceArray<>(shards);
-        for (int i = 0; i < shards; i++) leads.set(i, new Lead(0, Optional.empty(), false, nowNanos));
+    /// With room for the shards that may come later.
+    public ShardLeaders(long nowNanos) {
+        leads = new AtomicReferenceArray<>(NodeConfig.MAX_SHARDS);
+        for (int i = 0; i < leads.length(); i++) leads.set(i, new Lead(0, Optional.empty(), false, nowNanos));
     }
 
     public Lead of(int shardNumber) {
         return leads.get(shardNumber);
-    }
-
-    public int shards() {
-        return leads.length();
     }
 
     /// The first shard that this node leads; the first of all if it leads none.

@@ -8,6 +8,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.quota.Payers.Excess;
 import io.trijet.shard.request.ArrivedRequest;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Refuses requests of who is far above a quota. Any thread.
 ///
@@ -15,13 +16,13 @@ import java.util.List;
 final class QuotaRefusals {
     static final long DELAY_NANOS = RateLimit.SECOND / 5;
 
-    private final List<String> shards;
+    private final Supplier<List<String>> shards;
     private final HeldBack held;
     private final Excesses excesses;
     private final Clock clock;
 
-    QuotaRefusals(List<String> shards, HeldBack held, Excesses excesses, Clock clock) {
-        this.shards = List.copyOf(shards);
+    QuotaRefusals(Supplier<List<String>> shards, HeldBack held, Excesses excesses, Clock clock) {
+        this.shards = shards;
         this.held = held;
         this.excesses = excesses;
         this.clock = clock;
@@ -32,7 +33,7 @@ final class QuotaRefusals {
         long now = clock.nanos();
         excesses.refused(excess, now);
         if (request.isOneWay()) return;
-        var where = excess.kind().isRate() ? "broker name " + shards.get(shard) : "this node";
+        var where = excess.kind().isRate() ? "broker name " + shards.get().get(shard) : "this node";
         var why = "[QUOTA] " + excess.who() + " is above " + excess.kind().key() + " = "
                 + excess.kind().text(excess.limit()) + " at " + where
                 + ": slow down, or ask the cluster's operators for more";

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps users, clients and topics to their quotas (Kafka: `ClientQuotaManager`). Any thread.
@@ -49,7 +50,7 @@ public final class Quotas {
     private record Asked(ArrivedRequest request, String topic, int shard) {}
 
     /// What is held back goes on on `lane`.
-    public Quotas(List<String> shards, Environment environment, Lane lane) {
+    public Quotas(Supplier<List<String>> shards, Environment environment, Lane lane) {
         this.lane = lane;
         clock = environment.clock();
         held = new HeldBack(lane, clock);

@@ -4,8 +4,6 @@ package io.trijet.shard.route;
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.shard.config.NodeConfig;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +27,8 @@ public final class ClientAddresses {
 
     public Address of(NodeId member, int shard) {
         var addresses = told.get(member);
-        return addresses == null ? config.member(member).broker() : addresses.get(shard);
+        if (addresses == null) return config.member(member).broker();
+        return addresses.get(shard < addresses.size() ? shard : 0);
     }
 
     /// Every shard of every member has an address of its own, so that each request tells by where it comes
@@ -44,7 +43,8 @@ public final class ClientAddresses {
 
     private boolean hasOneForEach(NodeId member) {
         var addresses = told.get(member);
-        return addresses != null && Set.copyOf(addresses).size() == addresses.size();
+        return addresses != null
+                && Set.copyOf(addresses).size() >= config.shards().size();
     }
 
     public void lost(NodeId member) {
@@ -54,16 +54,11 @@ public final class ClientAddresses {
     /// What a member says of itself: an address for each shard, or one for all; nothing where that is the one
     /// which is configured here. While the cluster gets another shard, it may have one more or less than this node.
     public void tell(NodeId member, List<Address> addresses) {
-        int shards = config.shards().size();
-        if (addresses.size() == shards || addresses.size() > 1) {
-            var each = new ArrayList<>(addresses.subList(0, Math.min(shards, addresses.size())));
-            while (each.size() < shards) each.add(addresses.getFirst());
-            told.put(member, List.copyOf(each));
-            sharing.remove(member);
-            return;
-        }
-        if (addresses.size() == 1) told.put(member, Collections.nCopies(shards, addresses.getFirst()));
-        else told.remove(member);
-        sharing.add(member);
+        if (addresses.isEmpty()) told.remove(member);
+        else told.put(member, List.copyOf(addresses));
+        boolean isOneForAll =
+                addresses.size() <= 1 && addresses.size() < config.shards().size();
+        if (isOneForAll) sharing.add(member);
+        else sharing.remove(member);
     }
 }

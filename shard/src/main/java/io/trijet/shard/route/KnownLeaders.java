@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 public final class KnownLeaders {
     private static final int BEATS_TO_NOTICE = 5;
 
+    private final NodeConfig config;
     private final NodeId self;
     private final ShardLeaders leads;
     private final FailureDetector detector;
@@ -28,6 +29,7 @@ public final class KnownLeaders {
     private final long noticeNanos;
 
     public KnownLeaders(NodeConfig config, ShardLeaders leads, FailureDetector detector, Clock clock) {
+        this.config = config;
         this.self = config.self();
         this.leads = leads;
         this.detector = detector;
@@ -55,7 +57,7 @@ public final class KnownLeaders {
     /// What this node tells the others, at first hand only.
     public List<LeaderClaim> claims() {
         var claims = new ArrayList<LeaderClaim>();
-        for (int shard = 0; shard < leads.shards(); shard++) {
+        for (int shard = 0; shard < config.shards().size(); shard++) {
             var lead = leads.of(shard);
             claims.add(new LeaderClaim(lead.term(), lead.leader().filter(this::isHeard)));
         }
@@ -64,6 +66,14 @@ public final class KnownLeaders {
 
     public boolean isHeard(NodeId node) {
         return node.equals(self) || detector.health(node).state() != MemberHealth.State.DOWN;
+    }
+
+    /// False for a node that may not have opened this shard, which the cluster got later. It would not even know the
+    /// name, and take a request for one of its first shard.
+    public boolean hasOpened(NodeId node, int shard) {
+        return node.equals(self)
+                || config.added().of(shard).isEmpty()
+                || shard < detector.claims(node).size();
     }
 
     /// Whether this node leads it knows better than anybody else.

@@ -29,6 +29,8 @@ import java.util.function.Consumer;
 
 /// Routes each request that its sender may send to the shard that it concerns. Any thread.
 public final class RequestRouter {
+    private static final String NOT_YET = "this node has not opened that broker name yet: ask another";
+
     private final ShardSelector addressing;
     private final NodeConfig config;
     private final AccessControl access;
@@ -53,7 +55,7 @@ public final class RequestRouter {
         this.lane = lane;
     }
 
-    /// The shards in the order of their numbers. Before anything is asked.
+    /// The shards in the order of their numbers. Before anything is asked, and when one was added.
     public void open(List<? extends ShardEndpoint> entrances) {
         shards = List.copyOf(entrances);
     }
@@ -66,8 +68,9 @@ public final class RequestRouter {
     }
 
     private void route(ArrivedRequest request, int address) {
-        if (ShardSelector.names(request, config.added().lacking())) {
-            request.connection().close("this node gets that broker name with its next start: ask another");
+        if (address >= shards.size()
+                || ShardSelector.names(request, config.added().lacking())) {
+            request.connection().close(NOT_YET);
             return;
         }
         switch (request.command().scope()) {
@@ -99,8 +102,11 @@ public final class RequestRouter {
                 late -> access.revoked(users, late).ifPresentOrElse(late::answer, () -> ask(shard, late)));
     }
 
+    /// The name of a new shard is known a moment before the shard can be asked.
     void ask(int shard, ArrivedRequest request) {
-        shards.get(shard).handle(request);
+        var open = shards;
+        if (shard < open.size()) open.get(shard).handle(request);
+        else request.connection().close(NOT_YET);
     }
 
     /// First the catalog: what a shard itself keeps goes once nobody can add to it.
@@ -160,7 +166,8 @@ public final class RequestRouter {
 
     /// Looks for a message of any shard as `MessageFinder.find` does; `whenFound` hears on `asker`.
     public void find(Request.OfMessage request, ArrivedRequest by, Lane asker, Consumer<Found> whenFound) {
-        shards.get(shardAt(request.physicalOffset())).find(request, by, asker, whenFound);
+        int shard = shardAt(request.physicalOffset());
+        shards.get(shard < shards.size() ? shard : ShardSelector.FIRST).find(request, by, asker, whenFound);
     }
 
     /// The shard whose log has this physical offset; the first for one that no shard has.

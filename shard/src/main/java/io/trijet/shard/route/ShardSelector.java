@@ -6,6 +6,7 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.QueueLockRequest;
+import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.leader.ShardLeaders;
 import io.trijet.shard.request.ArrivedRequest;
 import java.util.List;
@@ -24,12 +25,12 @@ public final class ShardSelector {
     /// A physical offset is the shard's number and a position of this many bits.
     private static final int POSITION_BITS = 48;
 
-    private final List<String> shards;
+    private final NodeConfig config;
     private final ShardLeaders leads;
     private final ClientAddresses addresses;
 
-    public ShardSelector(List<String> shards, ShardLeaders leads, ClientAddresses addresses) {
-        this.shards = List.copyOf(shards);
+    public ShardSelector(NodeConfig config, ShardLeaders leads, ClientAddresses addresses) {
+        this.config = config;
         this.leads = leads;
         this.addresses = addresses;
     }
@@ -37,7 +38,7 @@ public final class ShardSelector {
     /// The number of the shard whose broker name is asked; `address` is that of the shard whose address it came
     /// to.
     int shardOf(ArrivedRequest request, int address) {
-        if (shards.size() == 1) return FIRST;
+        if (config.shards().size() == 1) return FIRST;
         // A checked producer answers to the address at which it is connected, whatever shard that has.
         if (request.content() instanceof Request.OfMessage message) return shardAt(message.physicalOffset(), address);
         if (address != FIRST) return address;
@@ -63,15 +64,15 @@ public final class ShardSelector {
         boolean isOne = isNamed(request) || addresses.isEveryShardReached();
         return isOne
                 ? List.of(shardOf(request, address))
-                : IntStream.range(0, shards.size()).boxed().toList();
+                : IntStream.range(0, config.shards().size()).boxed().toList();
     }
 
     /// The request as the first shard is to see it: with the broker name that is meant.
     ArrivedRequest naming(ArrivedRequest request, int shard) {
-        if (shards.size() == 1 || isNamed(request)) return request;
+        if (config.shards().size() == 1 || isNamed(request)) return request;
         var fields = Fields.builder()
                 .addAll(request.fields())
-                .add(BROKER_NAME, shards.get(shard))
+                .add(BROKER_NAME, config.shards().get(shard))
                 .build();
         return request.withFields(fields);
     }
@@ -83,17 +84,17 @@ public final class ShardSelector {
 
     private int shardAt(long physicalOffset, int otherwise) {
         long number = physicalOffset >>> POSITION_BITS;
-        return number < shards.size() ? (int) number : otherwise;
+        return number < config.shards().size() ? (int) number : otherwise;
     }
 
     private boolean isNamed(ArrivedRequest request) {
-        return request.fields().indexOf(BROKER_NAME, shards) >= 0;
+        return request.fields().indexOf(BROKER_NAME, config.shards()) >= 0;
     }
 
     /// Tools, and clients before RocketMQ 5, name no broker. As long as some member has one address for all
     /// shards, they come there for the shard that it leads.
     private int named(Fields fields, String field) {
-        int number = fields.indexOf(field, shards);
+        int number = fields.indexOf(field, config.shards());
         if (number >= 0) return number;
         return addresses.isEveryShardReached() ? FIRST : leads.firstHere();
     }
@@ -101,7 +102,7 @@ public final class ShardSelector {
     /// A client locks queues of one broker at a time.
     private int ofQueues(QueueLockRequest wanted) {
         return wanted.queues().stream()
-                .mapToInt(queue -> shards.indexOf(queue.brokerName()))
+                .mapToInt(queue -> config.shards().indexOf(queue.brokerName()))
                 .filter(number -> number >= 0)
                 .findFirst()
                 .orElse(FIRST);

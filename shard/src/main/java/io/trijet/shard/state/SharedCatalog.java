@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Publishes the first shard's topics and subscription groups to the other shards of this node.
 ///
@@ -10,7 +10,7 @@ import java.util.List;
 /// shown, and never something older than was shown before, unless the log itself was cut below it: a group
 /// that acts on it (a message is stored in a topic) acts on what stays.
 public final class SharedCatalog {
-    private final List<Runnable> listeners = new ArrayList<>();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Catalog shown = Catalog.EMPTY;
     private volatile boolean known;
     private volatile boolean current;
@@ -75,7 +75,7 @@ public final class SharedCatalog {
     }
 
     /// Hears, on the first shard's lane, that another catalog is shown, or that it is known or current now.
-    /// Before the node starts.
+    /// Any thread.
     public void listen(Runnable listener) {
         listeners.add(listener);
     }

@@ -21,8 +21,10 @@ public final class BrokerTopics {
     private final NodeConfig config;
     private final String broker;
     private final Supplier<? extends Catalog> catalog;
-    /// Topics that only other broker names have by themselves.
-    private final SortedMap<String, TopicConfig> ofOthers;
+    /// Topics that only other broker names have by themselves, and for how many broker names that was found.
+    private SortedMap<String, TopicConfig> ofOthers = Collections.emptySortedMap();
+
+    private int brokerCount;
     /// What `system` was made for.
     private AutoCreation creation;
     private SortedMap<String, TopicConfig> system;
@@ -33,8 +35,6 @@ public final class BrokerTopics {
         this.catalog = catalog;
         creation = config.settings().creation();
         system = system(creation);
-        ofOthers = SystemTopics.ofBrokers(config.shards());
-        ofOthers.keySet().removeAll(system.keySet());
     }
 
     /// Those of the broker name `broker`.
@@ -51,7 +51,17 @@ public final class BrokerTopics {
     /// is old may still use it here.
     public @Nullable TopicConfig find(String name) {
         var own = own(name);
-        return own == null ? ofOthers.get(name) : own;
+        return own == null ? ofOthers().get(name) : own;
+    }
+
+    private SortedMap<String, TopicConfig> ofOthers() {
+        var brokers = config.shards();
+        if (brokers.size() != brokerCount) {
+            brokerCount = brokers.size();
+            ofOthers = SystemTopics.ofBrokers(brokers);
+            ofOthers.keySet().removeAll(system.keySet());
+        }
+        return ofOthers;
     }
 
     /// The topic as routes and tools are told of it; null if the broker name does not have it.
@@ -62,7 +72,7 @@ public final class BrokerTopics {
 
     /// True for a topic that a broker has by itself, or keeps for itself.
     public boolean isSystem(String name) {
-        return system().containsKey(name) || ofOthers.containsKey(name) || Names.isSystemTopic(name);
+        return system().containsKey(name) || ofOthers().containsKey(name) || Names.isSystemTopic(name);
     }
 
     /// The system topics, by name.

@@ -14,18 +14,26 @@ import java.util.function.Supplier;
 
 /// The topics of all broker names of the cluster. Owned by the first shard's lane.
 public final class ClusterTopics {
+    private final NodeConfig config;
     private final Supplier<? extends Catalog> catalog;
     private final SequencedMap<String, BrokerTopics> byBroker = new LinkedHashMap<>();
 
     public ClusterTopics(NodeConfig config, Supplier<? extends Catalog> catalog) {
+        this.config = config;
         this.catalog = catalog;
-        for (var broker : config.shards()) byBroker.put(broker, BrokerTopics.of(config, broker, catalog));
+    }
+
+    private SequencedMap<String, BrokerTopics> byBroker() {
+        var brokers = config.shards();
+        for (var broker : brokers.subList(byBroker.size(), brokers.size()))
+            byBroker.put(broker, BrokerTopics.of(config, broker, catalog));
+        return byBroker;
     }
 
     /// What each broker name that has the topic has, in the order of their numbers.
     public SequencedMap<String, TopicConfig> onEach(String topic) {
         var found = new LinkedHashMap<String, TopicConfig>();
-        byBroker.forEach((broker, topics) -> {
+        byBroker().forEach((broker, topics) -> {
             var own = topics.own(topic);
             if (own != null) found.put(broker, own);
         });
@@ -51,13 +59,13 @@ public final class ClusterTopics {
 
     private SortedMap<String, TopicConfig> systemByName() {
         var system = new TreeMap<String, TopicConfig>();
-        for (var topics : byBroker.values()) system.putAll(topics.system());
+        for (var topics : byBroker().values()) system.putAll(topics.system());
         return system;
     }
 
     /// Those of one broker name.
     public BrokerTopics of(String broker) {
-        var topics = byBroker.get(broker);
+        var topics = byBroker().get(broker);
         if (topics == null)
             throw new IllegalArgumentException("no broker name " + broker + ", only " + byBroker.keySet());
         return topics;

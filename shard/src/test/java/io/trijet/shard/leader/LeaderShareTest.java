@@ -38,7 +38,7 @@ class LeaderShareTest {
     })
     void the_last_group_goes_that_others_are_preferred_to_lead(int nodes, String leaders, int goes) {
         var config = config(nodes, leaders.length());
-        var leads = new ShardLeaders(leaders.length(), 0);
+        var leads = new ShardLeaders(0);
         for (int i = 0; i < leaders.length(); i++) {
             char leader = leaders.charAt(i);
             Optional<NodeId> known = leader == '-' ? Optional.empty() : Optional.of(new NodeId("n" + leader));

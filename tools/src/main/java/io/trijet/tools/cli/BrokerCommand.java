@@ -8,6 +8,7 @@ import io.trijet.tools.exit.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Parameters;
         description = "The broker names of the cluster: more of them spread the load over more nodes.")
 public final class BrokerCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final long LOOK_MILLIS = 500;
 
     @Command(description = "Shows the broker names and, of new ones, the nodes that lack them.")
     int list(@Mixin NodesContext context) throws Failure, InterruptedException {
@@ -30,8 +32,8 @@ public final class BrokerCommand {
 
     @Command(
             description = {
-                "Gives the cluster another broker name (mode raft). Each node takes it with its next start. Once all have",
-                "it, consumers learn of it, and a minute later producers. Topics get queues there, but for those whose",
+                "Gives the running cluster another broker name (mode raft). Once all nodes have opened it, consumers learn",
+                "of it, and a minute later producers. Topics get queues there, but for those whose",
                 "message type is FIFO: their messages would change queues."
             })
     int add(
@@ -41,9 +43,30 @@ public final class BrokerCommand {
             throws Failure, InterruptedException {
         try (var api = leader(context)) {
             api.post("/v1/broker-names", Map.of("name", name), PATIENCE);
-            var names = api.get("/v1/broker-names", BrokerNames.class, PATIENCE);
+            var names = awaitOpened(api, name);
             return context.done(names, told(names, name));
         }
+    }
+
+    /// Until consumers may learn of it. That takes a few seconds, unless a node cannot open it.
+    private static BrokerNames awaitOpened(HttpApi api, String name) throws Failure, InterruptedException {
+        long endNanos = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            var names = api.get("/v1/broker-names", BrokerNames.class, PATIENCE);
+            var added = find(names, name);
+            if (added.filter(one -> !one.awaitsNodes()).isPresent()) return names;
+            if (System.nanoTime() - endNanos > 0)
+                throw notOpened(name, added.map(BrokerName::missingOn).orElse(List.of()));
+            Thread.sleep(LOOK_MILLIS);
+        }
+    }
+
+    private static Failure notOpened(String name, List<String> missing) {
+        var why = missing.isEmpty() ? " has no leader yet" : " is not open on " + String.join(", ", missing) + " yet";
+        return new Failure(
+                ExitCode.REFUSED,
+                name + why + ", so clients do not hear of it",
+                "trijet status says what is wrong; it goes on without this command once that is mended");
     }
 
     @Command(
@@ -62,18 +85,18 @@ public final class BrokerCommand {
         return context.done(Map.of("open", name), "producers learn of " + name + " again within 30 s");
     }
 
-    private static String told(BrokerNames names, String name) {
-        var added = names.brokerNames().stream()
+    private static Optional<BrokerName> find(BrokerNames names, String name) {
+        return names.brokerNames().stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst();
-        if (added.filter(BrokerName::takesMessages).isPresent()) return "the cluster has " + name;
-        if (added.filter(BrokerName::refusesProducers).isPresent())
+    }
+
+    private static String told(BrokerNames names, String name) {
+        var added = find(names, name).orElseThrow();
+        if (added.takesMessages()) return "the cluster has " + name;
+        if (added.refusesProducers())
             return "the cluster has " + name + ", closed to producers: trijet broker open " + name;
-        var missing = added.map(BrokerName::missingOn).orElse(List.of());
-        return missing.isEmpty()
-                ? "every node has " + name + ": consumers learn of it, and a minute later producers"
-                : "restart the nodes one after the other, each takes " + name + " with its next start: "
-                        + String.join(", ", missing) + "\nwith the lab: trijet cluster restart --rolling";
+        return "the cluster has " + name + ": consumers learn of it now, and producers in a minute";
     }
 
     private static HttpApi leader(NodesContext context) throws Failure, InterruptedException {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,6 +23,8 @@ public final class NodeActions {
             + " have turned to others (0 to 120; default: 35)";
 
     private static final String NEW = "for example mq4@10.0.0.4:10912 mq5@10.0.0.5:10912";
+    private static final String COPIES = "how many nodes keep each broker name: 3, 5, 7 or all; of 3 one may fail, of 5"
+            + " two (default: 3 for a cluster of up to three nodes, else as it is)";
     private static final String ANY = "for example mq4 mq5; they may be dead";
     private static final String OWN = "for example n1 (default: the node of this machine, if it has one only)";
 
@@ -69,14 +72,17 @@ public final class NodeActions {
 
     @Command(
             description = {
-                "Takes these nodes into the running cluster (mode raft): with 3 nodes one may fail, with 5 two, with 7 three.",
-                "Each is named with the address at which the others reach it, gets a copy of all messages, and then votes."
+                "Takes these nodes into the running cluster (mode raft), each named with the address at which the others",
+                "reach it. Start them first: then a disk that is too small is refused. They take their share of the",
+                "messages, and the cluster gets broker names for them to lead."
             })
     int add(
             @Mixin VoterWish wish,
+            @Option(names = "--copies", paramLabel = "COPIES", description = COPIES) Optional<String> copies,
             @Parameters(paramLabel = "NODE@HOST:PORT", arity = "1..*", description = NEW) List<String> named)
             throws Failure, InterruptedException {
-        return wish.change(named, List.of());
+        return wish.change(
+                named, List.of(), copies.isPresent() ? OptionalInt.of(copyCount(copies.get())) : OptionalInt.empty());
     }
 
     @Command(
@@ -88,7 +94,7 @@ public final class NodeActions {
             @Mixin VoterWish wish,
             @Parameters(paramLabel = "NODE", arity = "1..*", description = ANY) List<String> named)
             throws Failure, InterruptedException {
-        return wish.change(List.of(), named);
+        return wish.change(List.of(), named, OptionalInt.empty());
     }
 
     @Command(description = "Takes one node into the cluster instead of another, in one step (mode raft).")
@@ -102,7 +108,7 @@ public final class NodeActions {
                             description = "the one to come, for example mq4@10.0.0.4:10912")
                     String successor)
             throws Failure, InterruptedException {
-        return wish.change(List.of(successor), List.of(old));
+        return wish.change(List.of(successor), List.of(old), OptionalInt.empty());
     }
 
     @Command(
@@ -112,10 +118,14 @@ public final class NodeActions {
             })
     int copies(@Mixin VoterWish wish, @Parameters(paramLabel = "COPIES", description = "3, 5, 7 or all") String copies)
             throws Failure, InterruptedException {
-        if (copies.equals("all")) return wish.keep(0);
+        return wish.keep(copyCount(copies));
+    }
+
+    private static int copyCount(String copies) throws Failure {
+        if (copies.equals("all")) return 0;
         if (!copies.matches("[357]"))
             throw new Failure(ExitCode.USAGE, "COPIES is '" + copies + "'", "give 3, 5, 7 or all");
-        return wish.keep(Integer.parseInt(copies));
+        return Integer.parseInt(copies);
     }
 
     @Command(

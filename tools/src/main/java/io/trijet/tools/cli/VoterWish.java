@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Option;
 final class VoterWish {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final long LOOK_MILLIS = 500;
+    private static final int USUAL_COPIES = 3;
 
     @Mixin
     private NodesContext context = new NodesContext();
@@ -89,15 +91,17 @@ final class VoterWish {
                         new Failure(ExitCode.UNREACHABLE, "no node answers", "name one with --url or --node-urls"));
     }
 
-    /// The nodes `coming` belong to the cluster from now on and vote, those in `going` do no more.
-    int change(Collection<String> coming, Collection<String> going) throws Failure, InterruptedException {
+    /// The nodes `coming` belong to the cluster from now on and vote, those in `going` do no more. `copies` as in
+    /// `keep`, if the operator chose.
+    int change(Collection<String> coming, Collection<String> going, OptionalInt copies)
+            throws Failure, InterruptedException {
         var nodes = new ArrayList<NewNode>();
         for (var one : coming) nodes.add(NewNode.parse(one));
         var names = nodes.stream().map(NewNode::name).toList();
-        return isCancelled ? change(going, names, List.of()) : change(names, going, nodes);
+        return isCancelled ? change(going, names, List.of(), OptionalInt.empty()) : change(names, going, nodes, copies);
     }
 
-    private int change(Collection<String> coming, Collection<String> going, List<NewNode> added)
+    private int change(Collection<String> coming, Collection<String> going, List<NewNode> added, OptionalInt chosen)
             throws Failure, InterruptedException {
         NodeActions.requireLinger(linger);
         try (var api = leader()) {
@@ -108,19 +112,32 @@ final class VoterWish {
             wanted.removeAll(going);
             wanted.addAll(coming);
             var voters = List.copyOf(wanted);
-            var wish = Map.of("nodes", voters, "coming", NewNode.addresses(added), "leaving", going, "dryRun", isDry);
+            int copies = chosen.orElse(usualCopies(before, voters.size()));
+            var addresses = NewNode.addresses(added);
+            var wish =
+                    Map.of("nodes", voters, "coming", addresses, "leaving", going, "copies", copies, "dryRun", isDry);
+            var outlook = standing(voters, copies) + (coming.size() > going.size() ? sharing(voters, copies) : "");
             api.post("/v1/voters", wish, PATIENCE);
-            if (isDry)
-                return context.done(
-                        new Outcome(false, voters),
-                        "these would vote: " + text(voters) + standing(voters, before.copies()));
+            if (isDry) return context.done(new Outcome(false, voters), "these would vote: " + text(voters) + outlook);
             follow(api, voters, coming, going);
             if (!going.isEmpty()) dismiss(api, going);
             var left = going.isEmpty() ? "" : "\n" + text(going) + " left the cluster: stop it for good";
-            return context.done(
-                    new Outcome(true, voters),
-                    "these vote now: " + text(voters) + standing(voters, before.copies()) + left);
+            return context.done(new Outcome(true, voters), "these vote now: " + text(voters) + outlook + left);
         }
+    }
+
+    /// A cluster that grows beyond three nodes stays at three copies. One that has more already was meant to stand more
+    /// failures.
+    private static int usualCopies(ClusterVoters before, int voters) {
+        boolean outgrows = before.wanted().size() <= USUAL_COPIES && voters > USUAL_COPIES;
+        return before.copies() == 0 && outgrows ? USUAL_COPIES : before.copies();
+    }
+
+    private static String sharing(List<String> voters, int copies) {
+        if (copies == 0 || copies >= voters.size()) return "";
+        return "\neach broker name is kept on " + nodes(copies) + " (trijet node copies)"
+                + "\nunless add-broker-names-after is 0s the cluster gets a broker name for each node: let clients"
+                + " through to their ports (trijet broker list)";
     }
 
     /// A node that has left forwards nothing, and clients ask for routes every 30 s.

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.member;
+
+import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.config.NodeList;
+import io.trijet.shard.config.NodeList.Role;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Decides what gives new nodes a share of the room and of the load. Pure.
+public final class GrowthRule {
+    private static final int USUAL_COPIES = 3;
+    private static final Pattern LETTERED = Pattern.compile("(.*[-_])[a-z]");
+    /// What is left of the first name, so that a suffix fits.
+    private static final int MOST_STEM_CHARS = NodeConfig.MAX_SHARD_CHARS - 10;
+
+    private GrowthRule() {}
+
+    /// How many nodes are to keep each shard once so many vote, if nobody says: a cluster that grows beyond three
+    /// nodes stays at three copies. One that has more already was meant to stand more failures.
+    public static int copies(NodeList before, int voters) {
+        int copies = before.placement().copies();
+        boolean outgrows = before.with(Role.VOTER).size() <= USUAL_COPIES && voters > USUAL_COPIES;
+        return copies == 0 && outgrows ? USUAL_COPIES : copies;
+    }
+
+    /// The shards to add to `present`, none of them called as one in `taken`. Besides the first, which all nodes
+    /// keep, there is to be one for each node: then each leads one, and the copies divide evenly.
+    static List<String> shards(NodeList list, List<String> present, Set<String> taken) {
+        int voters = list.with(Role.VOTER).size();
+        int copies = list.placement().copies();
+        int missing = Math.min(NodeConfig.MAX_SHARDS, 1 + voters) - present.size();
+        if (copies == 0 || voters <= copies || missing <= 0) return List.of();
+        return namesLike(present.getFirst())
+                .filter(name -> !present.contains(name) && !taken.contains(name))
+                .limit(missing)
+                .toList();
+    }
+
+    /// After `broker-a` come `broker-b` to `broker-z`, then numbers; after `orders` comes `orders-b`.
+    private static Stream<String> namesLike(String first) {
+        var lettered = LETTERED.matcher(first);
+        var whole = lettered.matches() ? lettered.group(1) : first + "-";
+        var stem = whole.substring(0, Math.min(whole.length(), MOST_STEM_CHARS));
+        return IntStream.iterate(1, place -> place + 1)
+                .mapToObj(place -> place < 26 ? stem + (char) ('a' + place) : stem + (place + 1));
+    }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.member;
+
+import io.trijet.environment.Address;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// What a node that is no member tells one that is: how much room it has and, if it asks to be taken in, the address
+/// at which members reach it.
+///
+/// ```
+///  UTF-8:  total bytes, used bytes [, host:port]   with a blank between
+/// ```
+record JoinMessage(DiskReport disk, Optional<Address> address) {
+    private static final int LONGEST = 400;
+    /// The address becomes part of the list of nodes, whose text has blanks and commas between its parts.
+    private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18})(?: ([A-Za-z0-9_.:\\[\\]-]+))?");
+
+    MemorySegment encode() {
+        var text = disk.totalBytes() + " " + disk.usedBytes()
+                + address.map(own -> " " + own).orElse("");
+        return MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Empty if the bytes are no such message.
+    static Optional<JoinMessage> decode(MemorySegment bytes) {
+        if (bytes.byteSize() > LONGEST) return Optional.empty();
+        var parts = TEXT.matcher(new String(bytes.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8));
+        if (!parts.matches()) return Optional.empty();
+        try {
+            var disk = new DiskReport(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), List.of());
+            var address = Optional.ofNullable(parts.group(3)).map(Address::parse);
+            return disk.isPossible() ? Optional.of(new JoinMessage(disk, address)) : Optional.empty();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.member;
+
+import io.trijet.broker.feature.Feature;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.config.Limit;
+import io.trijet.shard.config.NodeList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gives a cluster that has grown more shards, by `GrowthRule`. Owned by the first shard's lane; its leader decides.
+///
+/// A shard stays for good, so none is added before the new nodes have voted for `Limit.ADD_BROKER_NAMES_AFTER`: an
+/// addition that fails, or is taken back at once, leaves nothing behind.
+public final class ShardGrowth implements Feature {
+    private static final Logger LOG = LoggerFactory.getLogger(ShardGrowth.class);
+
+    private final ShardContext context;
+    private final ClusterMembers members;
+    private final Supplier<Set<String>> foreignNames;
+    private final BooleanSupplier mayDecide;
+    private long dueSinceNanos;
+
+    /// `mayDecide`: this node leads, and every shard has the voters that the list wants.
+    public ShardGrowth(
+            ShardContext context,
+            ClusterMembers members,
+            Supplier<Set<String>> foreignNames,
+            BooleanSupplier mayDecide) {
+        this.context = context;
+        this.members = members;
+        this.foreignNames = foreignNames;
+        this.mayDecide = mayDecide;
+        dueSinceNanos = context.clock().nanos();
+    }
+
+    @Override
+    public void everySecond() {
+        var config = context.config();
+        var list = config.nodes().list();
+        long now = context.clock().nanos();
+        boolean isSettled =
+                list.placement().copies() > 0 && config.added().lacking().isEmpty() && mayDecide.getAsBoolean();
+        var names = isSettled ? GrowthRule.shards(list, config.shards(), foreignNames.get()) : List.<String>of();
+        if (names.isEmpty()) dueSinceNanos = now;
+        if (now - dueSinceNanos < config.limits().get(Limit.ADD_BROKER_NAMES_AFTER)) return;
+        dueSinceNanos = now;
+        change(list.withShards(names));
+    }
+
+    private void change(NodeList next) {
+        LOG.info("nodes=\"{}\" because there are too few broker names for them", next);
+        members.change(next, refusal -> refusal.ifPresent(why -> LOG.warn("no broker name is added why=\"{}\"", why)));
+    }
+}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.node;
+
+import io.trijet.replication.Membership;
+import io.trijet.shard.config.AddedShard;
+import io.trijet.shard.config.NodeConfig;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/// The replicas of one node, in the order of their shards' numbers, and what all of them are told.
+///
+/// Any thread may ask. One that comes later is taken in on the first shard's lane.
+public final class NodeReplicas {
+    private final NodeParts node;
+    private final NodeConfig config;
+    private final NodeDirectory directory;
+    private final Membership atStart;
+    private final ReplicationOpener opener;
+    private volatile List<ReplicaHandle> all = List.of();
+    private volatile boolean isEnding;
+
+    /// Opens and recovers the logs: takes as long as the disk needs.
+    public NodeReplicas(NodeParts node, NodeDirectory directory, Membership atStart, ReplicationOpener opener)
+            throws IOException {
+        this.node = node;
+        this.directory = directory;
+        this.atStart = atStart;
+        this.opener = opener;
+        config = node.config();
+        var opened = new ArrayList<ReplicaHandle>();
+        for (var shard : config.shards()) opened.add(open(shard, opened.size()));
+        publish(List.copyOf(opened));
+        node.cluster().nodes().onChange(this::tellNodes);
+    }
+
+    private ReplicaHandle open(String shard, int number) throws IOException {
+        var now = Membership.numbered(
+                config.clusterId(),
+                config.self(),
+                atStart.directoryId(),
+                config.nodes().numbered(),
+                atStart.initialMembers());
+        return new ReplicaHandle(
+                new ShardAssembly(node, shard, number, directory.members(number, now), opener).build());
+    }
+
+    private void publish(List<ReplicaHandle> replicas) {
+        all = replicas;
+        node.requests().forwarder().open(replicas);
+        node.requests().router().open(replicas);
+    }
+
+    /// Formats and opens the log of the next shard: takes as long as the disk needs. Nobody knows of it before `add`.
+    ReplicaHandle create(String shard, int number) throws IOException {
+        // Else the next start would refuse the directory.
+        if (!node.cluster().nodes().isStored(shard)) throw new IOException("the list of nodes was not written");
+        directory.add(shard, number);
+        return open(shard, number);
+    }
+
+    /// On the first shard's lane. False if the node is about to end.
+    ///
+    /// The replica needs its name among the node's to start, and is asked nothing before it has started.
+    boolean add(String shard, ReplicaHandle replica) {
+        if (isEnding) {
+            replica.close();
+            return false;
+        }
+        config.names().add(shard);
+        replica.start();
+        publish(Stream.concat(all.stream(), Stream.of(replica)).toList());
+        tellNodes();
+        first().shardAdded();
+        return true;
+    }
+
+    public void start() {
+        all.forEach(ReplicaHandle::start);
+        found();
+    }
+
+    private void tellNodes() {
+        var numbered = config.nodes().numbered();
+        node.detector().become(numbered, config.initialMemberOf(0));
+        for (var replica : all) replica.become(numbered, config.initialMemberOf(replica.number()));
+        found();
+    }
+
+    /// Says of the shards that the cluster got later who may vote in them.
+    private void found() {
+        for (var replica : all)
+            config.added()
+                    .of(replica.number())
+                    .map(AddedShard::founders)
+                    .filter(founders -> !founders.isEmpty())
+                    .ifPresent(replica::found);
+    }
+
+    public List<ReplicaHandle> all() {
+        return all;
+    }
+
+    public ReplicaHandle first() {
+        return all.getFirst();
+    }
+
+    public ReplicaHandle named(String shard) {
+        int number = config.shardNumber(shard);
+        if (number < 0 || number >= all.size())
+            throw new IllegalArgumentException("no broker name " + shard + " here, only " + config.shards());
+        return all.get(number);
+    }
+
+    /// Has every replica do something, and runs `whenAllDid` on the lane of the one that did it last.
+    public void forAll(BiConsumer<ReplicaHandle, Runnable> task, Runnable whenAllDid) {
+        var replicas = all;
+        var missing = new AtomicInteger(replicas.size());
+        for (var replica : replicas) {
+            task.accept(replica, () -> {
+                if (missing.decrementAndGet() == 0) whenAllDid.run();
+            });
+        }
+    }
+
+    public void drain(Runnable whenDrained) {
+        isEnding = true;
+        forAll(ReplicaHandle::drain, whenDrained);
+    }
+
+    public void close() {
+        isEnding = true;
+        all.forEach(ReplicaHandle::close);
+    }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.node;
+
+import io.trijet.environment.Lane;
+import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.config.NodeConfig;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Opens the shards that the cluster gets while this node runs, one after the other.
+///
+/// That waits for the disk, so no lane of the node does it: whoever runs the node hears `onDue`, and calls `open` on
+/// a thread of its own, which owns this object. After the disk has failed nothing more is tried; the node goes on
+/// with the shards that it has.
+public final class ShardOpener {
+    private static final Logger LOG = LoggerFactory.getLogger(ShardOpener.class);
+
+    private final NodeParts node;
+    private final NodeConfig config;
+    private final NodeReplicas replicas;
+    private final Lane first;
+    private volatile Runnable listener = () -> {};
+    /// Shards that were opened, or tried.
+    private int count;
+    /// For people; empty if all is well. Read by any thread.
+    private volatile String trouble = "";
+
+    /// A shard that the cluster has and this process does not.
+    public record Lacking(String name, int number) {}
+
+    public ShardOpener(NodeParts node, NodeReplicas replicas) {
+        this.node = node;
+        this.replicas = replicas;
+        config = node.config();
+        first = node.environment().lanes().apply(config.shards().getFirst());
+        count = config.shards().size();
+        node.cluster().nodes().onChange(this::tellIfDue);
+    }
+
+    /// From now on `whenDue` hears, on a lane, that there may be a `next` one. Once the node has started.
+    public void onDue(Runnable whenDue) {
+        listener = whenDue;
+        first.post(this::tellIfDue);
+    }
+
+    private void tellIfDue() {
+        if (!config.added().lacking().isEmpty()) listener.run();
+    }
+
+    /// The one to open now.
+    public Optional<Lacking> next() {
+        var added = config.added();
+        boolean isBusy = count > added.shards().size();
+        return added.lacking().stream().findFirst().filter(_ -> !isBusy).map(name -> new Lacking(name, count));
+    }
+
+    /// Takes as long as the disk needs. `whenServed` hears on a lane once the node answers for the shard.
+    public void open(Lacking shard, Consumer<Lacking> whenServed) {
+        count++;
+        trouble = "";
+        try {
+            var replica = replicas.create(shard.name, shard.number);
+            first.post(() -> {
+                if (!replicas.add(shard.name, replica)) return;
+                LOG.info("broker name opened broker={} node={}", shard.name, config.self());
+                whenServed.accept(shard);
+                tellIfDue();
+            });
+        } catch (IOException e) {
+            cannot(shard, e.getMessage() + ": see to its disk, and restart it");
+        }
+    }
+
+    /// Something keeps the shard from being opened. `why` also says what to do.
+    public void cannot(Lacking shard, String why) {
+        var now = "the cluster has " + shard.name + ", which this node cannot open: " + why;
+        if (now.equals(trouble)) return;
+        trouble = now;
+        node.environment().meter().add(BrokerMetric.NAMES_NOT_OPENED, 1);
+        LOG.error("{}", now);
+    }
+
+    /// What an operator has to see to. Any thread.
+    public Optional<String> trouble() {
+        return Optional.of(trouble).filter(why -> !why.isEmpty());
+    }
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.mode.ReplicationFactory;
+import io.trijet.shard.config.AddedShard.Stage;
+import io.trijet.shard.config.NodeList;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Five nodes with three broker names and three copies get more names by themselves.
+final class ShardGrowthTest {
+    private final TestCluster cluster = new TestCluster(
+            ReplicationMode.RAFT, 5, List.of("broker-a", "broker-b", "broker-c"), UnaryOperator.identity());
+
+    private NodeList listed() {
+        return cluster.node(4).broker().nodeList();
+    }
+
+    @Test
+    void each_node_leads_one_and_all_keep_equally_many_although_the_node_that_decides_dies() {
+        cluster.opener = ReplicationFactory::open;
+        cluster.start();
+        var members = new LinkedHashMap<NodeId, Address>();
+        for (var node : cluster.nodes)
+            members.put(node.config.self(), node.config.own().broker());
+        var placed = NodeList.formed(members)
+                .after(members.keySet(), new TreeMap<>(), Set.of())
+                .withCopies(3, 3);
+        cluster.node(0).broker().changeNodes(placed, _ -> {});
+        cluster.pass(Duration.ofSeconds(25));
+        assertThat(listed()).isEqualTo(placed);
+
+        cluster.until(() -> !listed().added().isEmpty());
+        cluster.node(0).cutPower();
+        cluster.until(() -> !listed().shards(Stage.READABLE).isEmpty());
+        cluster.node(0).start();
+        cluster.pass(Duration.ofSeconds(90));
+
+        assertThat(listed().shards(Stage.OPEN)).containsExactly("broker-d", "broker-e", "broker-f");
+        assertThat(listed().added()).hasSize(3);
+        for (var node : cluster.nodes) {
+            assertThat(IntStream.range(0, 6)
+                            .filter(shard -> node.group(shard).replication().end() > 0))
+                    .hasSize(4);
+            assertThat(IntStream.range(0, 6).filter(node::leads))
+                    .as("led by " + node.config.self())
+                    .isNotEmpty();
+        }
+    }
+}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.server;
+
+import io.trijet.broker.node.ShardOpener;
+import io.trijet.broker.node.ShardOpener.Lacking;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// Opens the broker names that the cluster gets while this node runs: first the port, then the log. The other nodes
+/// hear of a name only when both are there. Owned by a thread of its own, which begins when it is needed.
+final class AddedBrokerNames implements AutoCloseable {
+    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration STOP = Duration.ofSeconds(2);
+
+    private final Consumer<Throwable> whenFailed;
+    private final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("new-broker-names").daemon().factory());
+    private boolean isWaiting;
+
+    /// What the process does for a broker name besides its log.
+    interface Host {
+        /// Lets clients connect. After a failure it is asked again.
+        void listen(Lacking shard) throws IOException;
+
+        /// The node answers for it now.
+        void served(Lacking shard);
+    }
+
+    AddedBrokerNames(Consumer<Throwable> whenFailed) {
+        this.whenFailed = whenFailed;
+        worker.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    void start(ShardOpener opener, Host host) {
+        opener.onDue(() -> after(Duration.ZERO, () -> openNext(opener, host)));
+    }
+
+    private void openNext(ShardOpener opener, Host host) {
+        var next = opener.next();
+        if (isWaiting || next.isEmpty()) return;
+        try {
+            host.listen(next.get());
+            opener.open(next.get(), shard -> after(Duration.ZERO, () -> host.served(shard)));
+        } catch (IOException e) {
+            opener.cannot(next.get(), String.valueOf(e.getMessage()));
+            isWaiting = true;
+            after(AGAIN, () -> {
+                isWaiting = false;
+                openNext(opener, host);
+            });
+        }
+    }
+
+    private void after(Duration pause, Runnable task) {
+        try {
+            var _ = worker.schedule(() -> run(task), pause.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException _) {
+            // The node is being stopped.
+        }
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | AssertionError e) {
+            if (!worker.isShutdown()) whenFailed.accept(e);
+        }
+    }
+
+    /// Waits a moment for a log that is being formatted; the next start formats it again.
+    @Override
+    public void close() {
+        worker.shutdown();
+        try {
+            var _ = worker.awaitTermination(STOP.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
