@@ -3,6 +3,7 @@ package io.trijet.broker.node;
 
 import io.trijet.broker.feature.Feature;
 import io.trijet.broker.request.RequestProcessor;
+import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
@@ -16,18 +17,23 @@ import io.trijet.shard.state.StateMachine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// One shard's replica on its lane: follows the events of its log and its replication, leads when it is told
 /// to, and says when requests may be served.
 ///
-/// Leads once the tail of the log is read; before that, and while the state is rebuilt, requests are turned
-/// away by closing their connection: clients go elsewhere at once. Other threads use its `ReplicaHandle`.
+/// Leads once the clock is compared and the tail of the log is read; before that, and while the state is rebuilt,
+/// requests are turned away by closing their connection: clients go elsewhere at once. Other threads use its
+/// `ReplicaHandle`.
 final class ShardReplica implements Replication.Listener {
     private static final Logger logger = LoggerFactory.getLogger(ShardReplica.class);
 
     private static final long DRAIN_BEAT_NANOS = Duration.ofMillis(10).toNanos();
+    private static final long CLOCK_LOOK_NANOS = Duration.ofMillis(50).toNanos();
+    /// Two seconds: answers that are slow tell nothing, and a cluster on such links must work, too.
+    private static final int MOST_CLOCK_LOOKS = 40;
 
     private final ShardParts parts;
     private final ShardServices services;
@@ -41,6 +47,7 @@ final class ShardReplica implements Replication.Listener {
     private final RequestProcessor requests;
     private final ViewPublisher views;
     private Leadership leadership = new Leadership.Following(0, Optional.empty());
+    private Lane.@Nullable Timer clockLook;
     private boolean started;
     private boolean draining;
     // The log is here, or on its way, and what it means has yet to come.
@@ -153,7 +160,7 @@ final class ShardReplica implements Replication.Listener {
         logger.info("leadership={} was={} broker={} node={}", now, before, context.name(), self);
         stopLeading();
         publisher.tellLead();
-        if (now instanceof Leadership.Leading(long term)) leadOnceTailIsRead(term);
+        if (now instanceof Leadership.Leading(long term)) beginToLead(term);
         else if (before instanceof Leadership.Leading)
             derived.rewind(parts.indexer().position());
         if (now instanceof Leadership.Following following) {
@@ -188,7 +195,7 @@ final class ShardReplica implements Replication.Listener {
         stopLeading();
         if (isSafeKept) derived.rewind(indexed);
         else derived.rebuild();
-        if (leadership instanceof Leadership.Leading(long term)) leadOnceTailIsRead(term);
+        if (leadership instanceof Leadership.Leading(long term)) beginToLead(term);
     }
 
     @Override
@@ -225,8 +232,19 @@ final class ShardReplica implements Replication.Listener {
 
     // ---- leading
 
-    private void leadOnceTailIsRead(long term) {
-        parts.orStop(() -> parts.indexer().readTail(() -> lead(term)));
+    private void beginToLead(long term) {
+        leadOnceClockIsCompared(term, context.config().electsLeaders() ? MOST_CLOCK_LOOKS : 0);
+    }
+
+    /// A process may be elected before it has heard that its wall clock is wrong, and would date messages by it.
+    private void leadOnceClockIsCompared(long term, int looksLeft) {
+        var clock = services.node().clock();
+        if (clock.isCompared() || looksLeft == 0) {
+            parts.orStop(() -> parts.indexer().readTail(() -> lead(term)));
+            return;
+        }
+        clock.compare();
+        clockLook = context.after(CLOCK_LOOK_NANOS, () -> leadOnceClockIsCompared(term, looksLeft - 1));
     }
 
     private void lead(long term) {
@@ -245,6 +263,7 @@ final class ShardReplica implements Replication.Listener {
     }
 
     private void stopLeading() {
+        if (clockLook != null) clockLook.cancel();
         parts.indexer().forgetTail();
         if (appender.isLeading()) appender.close();
     }

@@ -71,6 +71,13 @@ final class ClockExchange implements Network.Receiver {
                 .toList();
     }
 
+    /// True once some member is connected, and each has told its clock or is not going to.
+    boolean haveAllAnswered() {
+        return !connected.isEmpty()
+                && connected.values().stream()
+                        .allMatch(peer -> peer.originMillis.isPresent() || peer.unanswered >= MOST_QUESTIONS);
+    }
+
     void askAll() {
         for (var member : List.copyOf(connected.keySet())) ask(member);
     }

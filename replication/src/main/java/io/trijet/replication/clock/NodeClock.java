@@ -43,6 +43,7 @@ public final class NodeClock implements Clock {
     private final TwoSlotFile file;
     private volatile TimeInUse time;
     private volatile boolean isAgreed;
+    private volatile boolean isCompared;
     /// A majority has agreed on the time that it uses, or somebody who knows it told.
     private boolean isKnown;
     private ClockMemory saved;
@@ -64,6 +65,7 @@ public final class NodeClock implements Clock {
         var memory = file.found().map(ClockMemory::decode);
         var goesOn = memory.flatMap(before -> before.choice(own, nanos));
         isKnown = goesOn.isPresent();
+        isCompared = isKnown;
         time = goesOn.map(choice -> TimeInUse.known(choice, nanos))
                 .orElseGet(() -> TimeInUse.begin(
                         memory.map(ClockMemory::observed).orElseGet(() -> ObservedTime.whole(wall.wallMillis())),
@@ -125,7 +127,22 @@ public final class NodeClock implements Clock {
         time = right.isPresent() ? TimeInUse.known(choice, nanos) : time.with(choice);
         isAgreed = agreed.isPresent();
         isKnown = right.isPresent() || (isKnown && ClockRule.isNear(choice.used(), before));
+        if (isKnown || exchange.haveAllAnswered()) isCompared = true;
         if (!memory().isLike(saved)) save();
+    }
+
+    /// False while this process goes by its own wall clock and has not heard what the members say to that. Any thread.
+    public boolean isCompared() {
+        return isCompared || members.getAsInt() == 1;
+    }
+
+    /// Asks the members now, instead of in a second or two. Any thread.
+    public void compare() {
+        lane.post(() -> {
+            if (isClosed) return;
+            decide();
+            exchange.askAll();
+        });
     }
 
     private OptionalLong knownMillis() {
