@@ -5,6 +5,10 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.trijet</groupId><artifactId>trijet</artifactId><version>${revision}</version></parent>
   <artifactId>simulation</artifactId>
+  <properties>
+    <!-- Takes minutes: docs/testing.md has the command. -->
+    <excludedGroups>growth</excludedGroups>
+  </properties>
   <dependencies>
     <dependency><groupId>io.trijet</groupId><artifactId>shard</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId></dependency>

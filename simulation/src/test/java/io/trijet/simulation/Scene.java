@@ -63,18 +63,25 @@ final class Scene {
     }
 
     static Scene of(ReplicationMode mode, int nodes, long seed, long segmentBytes, RetentionPlan keeping) {
-        var scene = new Scene(mode, nodes, seed, segmentBytes, keeping);
+        var scene = new Scene(mode, nodes, seed, segmentBytes, keeping, false);
         scene.form();
         return scene;
     }
 
-    private Scene(ReplicationMode mode, int nodes, long seed, long segmentBytes, RetentionPlan keeping) {
+    /// One node with three shards, and so many machines in all that may be added.
+    static Scene growing(int nodes) {
+        var scene = new Scene(ReplicationMode.RAFT, nodes, 1, 64 * 1024, RetentionPlan.EVERYTHING, true);
+        scene.form();
+        return scene;
+    }
+
+    private Scene(ReplicationMode mode, int nodes, long seed, long segmentBytes, RetentionPlan keeping, boolean grows) {
         world = new World(seed);
         plan = new RunPlan(
                 mode,
                 FlushMode.SYNC,
                 nodes,
-                1,
+                grows ? 3 : 1,
                 segmentBytes,
                 1,
                 1,
@@ -89,7 +96,7 @@ final class Scene {
                 keeping,
                 LinkQuality.PERFECT,
                 LinkQuality.PERFECT,
-                Set.of());
+                grows ? Set.of(Fault.CHANGE_VOTERS) : Set.of());
         cluster = new SimulatedCluster(world, plan, new Situations(), violations::add);
         client = caller("client");
     }
@@ -105,7 +112,9 @@ final class Scene {
         var setup = new TopicSetup(client, TOPIC, 1, List.of("group", "readers"));
         setup.start();
         until("topic and groups are created", setup::isDone);
-        until("the replicas are in sync", () -> inSync() == plan.nodes() - 1 || plan.mode() == ReplicationMode.SINGLE);
+        until(
+                "the replicas are in sync",
+                () -> inSync() == plan.initialMembers() - 1 || plan.mode() == ReplicationMode.SINGLE);
     }
 
     World world() {
