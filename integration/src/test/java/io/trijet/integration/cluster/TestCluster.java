@@ -51,6 +51,7 @@ public final class TestCluster implements AutoCloseable {
 
     private final NodeProcesses processes;
     private ClusterPlan plan;
+    private Optional<PortPlan> spare = Optional.empty();
 
     private TestCluster(ClusterPlan plan, NodeCommand command) {
         this.plan = plan;
@@ -94,8 +95,35 @@ public final class TestCluster implements AutoCloseable {
         return start(ClusterPlan.of(shape, directory, PortPlan.startingAt(freeBlock())), nodeCommand());
     }
 
+    /// The same, and each node has ports for nine broker names more.
+    public static TestCluster startGrowing(Path directory, ClusterShape shape) throws Exception {
+        var cluster =
+                new TestCluster(ClusterPlan.of(shape, directory, PortPlan.startingAt(freeBlock())), nodeCommand());
+        cluster.spare = Optional.of(PortPlan.startingAt(freeBlock()));
+        return start(cluster);
+    }
+
+    /// Where clients reach the broker names that the cluster gets later on this node.
+    public List<Integer> sparePorts(String name) {
+        int number = plan.nodes().indexOf(node(name));
+        return spare.map(ports -> ports.groups(number, ClusterShape.MAXIMUM_GROUPS))
+                .orElse(List.of());
+    }
+
+    private void writeGroupPorts(NodePlan node) throws IOException {
+        var ports = Stream.concat(node.groups().stream().skip(1), sparePorts(node.name()).stream())
+                .map(String::valueOf);
+        var line = "group-ports = " + ports.collect(Collectors.joining(","));
+        Files.writeString(
+                node.configFile(), Files.readString(node.configFile()).replaceAll("(?m)^group-ports = .*", line));
+    }
+
     private static TestCluster start(ClusterPlan plan, NodeCommand command, String... configuration) throws Exception {
-        TestCluster cluster = new TestCluster(plan, command);
+        return start(new TestCluster(plan, command), configuration);
+    }
+
+    private static TestCluster start(TestCluster cluster, String... configuration) throws Exception {
+        ClusterPlan plan = cluster.plan;
         try {
             Map<String, String> settings = new TreeMap<>(Map.of("retry-delay", "1s"));
             for (String line : configuration) {
@@ -104,6 +132,7 @@ public final class TestCluster implements AutoCloseable {
             }
             new ClusterDirectory(plan.directory(), PeerAddresses.direct(), settings)
                     .prepare(plan, cluster.processes.command());
+            if (cluster.spare.isPresent()) for (NodePlan node : plan.nodes()) cluster.writeGroupPorts(node);
             for (NodePlan node : plan.nodes()) cluster.launch(node.name());
             for (NodePlan node : plan.nodes()) cluster.awaitReady(node.name());
             for (NodePlan node : plan.nodes()) cluster.awaitAllKnownTo(node.name());
@@ -263,16 +292,15 @@ public final class TestCluster implements AutoCloseable {
                     ownLines(common, first, node) + "member-address = " + node.memberAddress() + "\n"
                             + String.join("\n", configuration) + "\n");
         plan = new ClusterPlan(plan.cluster(), shape, plan.directory(), all);
+        for (NodePlan node : added) writeGroupPorts(node);
         List<String> names = added.stream().map(NodePlan::name).toList();
         for (String name : names) wipe(name);
         return names;
     }
 
     private static String ownLines(String common, NodePlan from, NodePlan node) {
-        String ports = node.groups().stream().skip(1).map(String::valueOf).collect(Collectors.joining(","));
         return common.replace("node = " + from.name() + "\n", "node = " + node.name() + "\n")
                 .replace(from.data().toString(), node.data().toString())
-                .replaceAll("(?m)^group-ports = .*", "group-ports = " + ports)
                 .replace("broker-listen = " + from.brokerAddress(), "broker-listen = " + node.brokerAddress())
                 .replace("member-listen = " + from.memberAddress(), "member-listen = " + node.memberAddress())
                 .replace("namesrv-listen = " + from.namesrvAddress(), "namesrv-listen = " + node.namesrvAddress())
@@ -358,6 +386,7 @@ public final class TestCluster implements AutoCloseable {
         }
         processes.close();
         for (NodePlan node : plan.nodes()) PortBlocks.rest(node.namesrv());
+        spare.ifPresent(ports -> PortBlocks.rest(ports.lab()));
         deleteTree(plan.directory());
     }
 

@@ -3,7 +3,6 @@ package io.trijet.integration.failover;
 
 import static io.trijet.integration.cluster.NodeCommands.at;
 import static io.trijet.integration.cluster.NodeCommands.node;
-import static io.trijet.integration.cluster.NodeCommands.trijet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.answer.NodeAccount.GroupAccount;
@@ -40,7 +39,8 @@ final class GrowingClusterTest {
     @Test
     void three_nodes_become_five_and_three_others() throws Exception {
         Path directory = Files.createTempDirectory("trijet-growing");
-        try (TestCluster cluster = TestCluster.startIn(directory, ClusterMode.RAFT, 3, TestCluster.nodeCommand())) {
+        try (TestCluster cluster = TestCluster.startIn(
+                directory, ClusterMode.RAFT, 3, TestCluster.nodeCommand(), "add-broker-names-after = 0s")) {
             TestCluster.writeArgumentFiles(directory);
             cluster.awaitFirstSend();
             Connections.admin(cluster.namesrv()).createTopic("growing", 4, Permission.READ_WRITE);
@@ -51,7 +51,7 @@ final class GrowingClusterTest {
                 assertThat(node(cluster, "add", "n3", "n4")).contains("there is no node 'n3' yet");
                 assertThat(node(cluster, "add", at(cluster, "n3"), at(cluster, "n4")))
                         .startsWith("0 ")
-                        .contains("any 2 of them may fail");
+                        .contains("any 1 of them may fail", "each broker name is kept on 3 nodes");
                 for (String name : added) cluster.awaitReady(name);
                 Sends.awaitMore(traffic);
                 keepThreeCopies(cluster, traffic);
@@ -81,7 +81,6 @@ final class GrowingClusterTest {
 
     /// Each broker name but the first is on three nodes for a while, and clients of the other two notice nothing.
     private void keepThreeCopies(TestCluster cluster, SendingApplication traffic) throws Exception {
-        assertThat(node(cluster, "copies", "3")).startsWith("0 ").contains("kept on 3 nodes", "group broker-c: ");
         List<String> without = new ArrayList<>();
         Awaitility.await("copies given up").atMost(TestCluster.PATIENCE).until(() -> {
             without.clear();
@@ -97,7 +96,9 @@ final class GrowingClusterTest {
         }
         Sends.awaitMore(traffic);
         requireNoFailure(traffic);
-        assertThat(node(cluster, "copies", "all")).startsWith("0 ").contains("kept on all nodes");
+        assertThat(node(cluster, "copies", "all"))
+                .startsWith("0 ")
+                .contains("kept on all nodes", "group broker-c: n0, n1, n2, n3, n4");
     }
 
     /// As with `kubectl scale`: nobody types a command until one is to go.
@@ -111,6 +112,7 @@ final class GrowingClusterTest {
             Connections.admin(cluster.namesrv()).createTopic("growing", 4, Permission.READ_WRITE);
             try (SendingApplication traffic =
                     SendingApplication.start(cluster.namesrv(), "growing", SentMessageId.newRun(), PACE)) {
+                assertThat(node(cluster, "copies", "5")).startsWith("0 ");
                 List<String> added = cluster.add(2, "join = auto");
                 for (String name : added) cluster.launch(name);
                 for (String name : added) cluster.awaitReady(name);
@@ -169,41 +171,6 @@ final class GrowingClusterTest {
             var request = HttpRequest.newBuilder(URI.create("http://" + node.httpAddress() + "/health/ready"));
             return client.send(request.build(), HttpResponse.BodyHandlers.ofString())
                     .body();
-        }
-    }
-
-    /// As `docs/operations.md` says: each node takes it with its next start.
-    @Test
-    @Tag("long")
-    void three_nodes_get_another_broker_name() throws Exception {
-        Path directory = Files.createTempDirectory("trijet-growing");
-        try (TestCluster cluster = TestCluster.startIn(directory, ClusterMode.RAFT, 3, TestCluster.nodeCommand())) {
-            TestCluster.writeArgumentFiles(directory);
-            cluster.awaitFirstSend();
-            Connections.admin(cluster.namesrv()).createTopic("growing", 4, Permission.READ_WRITE);
-            try (SendingApplication traffic =
-                    SendingApplication.start(cluster.namesrv(), "growing", SentMessageId.newRun(), PACE)) {
-                assertThat(trijet(cluster, "broker", "add", "broker-d"))
-                        .startsWith("0 ")
-                        .contains("n0, n1, n2", "cluster restart --rolling");
-                for (NodePlan node : cluster.plan().nodes()) {
-                    assertThat(trijet(cluster, "broker", "list")).doesNotContain("readable");
-                    assertThat(node(cluster, "drain", node.name(), "--linger", "3"))
-                            .startsWith("0 ");
-                    cluster.kill(node.name());
-                    cluster.startAndAwait(node.name());
-                }
-                Awaitility.await("consumers know it")
-                        .atMost(TestCluster.PATIENCE)
-                        .until(() -> trijet(cluster, "broker", "list").contains("readable"));
-                Sends.awaitMore(traffic);
-                traffic.stop();
-                cluster.awaitConverged("n0", "n1", "n2");
-                assertThat(cluster.replications("n0"))
-                        .extracting(GroupAccount::group)
-                        .endsWith("broker-d");
-                requireNoFailure(traffic);
-            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.trijet.integration.failover;
 
 import static io.trijet.integration.cluster.NodeCommands.at;
 import static io.trijet.integration.cluster.NodeCommands.node;
+import static io.trijet.integration.cluster.NodeCommands.trijet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
@@ -36,8 +38,8 @@ import org.junit.jupiter.api.Test;
 final class OneToSevenTest {
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(2, Duration.ofMillis(10), OptionalInt.empty());
-    /// With three copies, seven nodes have four of them each.
-    private static final int BROKER_NAMES = 8;
+    /// Their copies divide within 10 % among five nodes, and evenly among seven.
+    private static final int BROKER_NAMES = 15;
 
     private final List<String> nodes = new ArrayList<>(List.of("n0"));
     private final Set<String> consumed = ConcurrentHashMap.newKeySet();
@@ -45,28 +47,26 @@ final class OneToSevenTest {
     @Test
     void no_send_fails_nothing_is_lost_and_the_nodes_share_the_messages() throws Exception {
         var directory = Files.createTempDirectory("trijet-growing");
-        var shape = new ClusterShape(ClusterMode.RAFT, 1, BROKER_NAMES, ClusterPlan.Flush.SYNC);
-        try (var cluster = TestCluster.startIn(directory, shape);
+        var shape = new ClusterShape(ClusterMode.RAFT, 1, ClusterShape.MAXIMUM_GROUPS, ClusterPlan.Flush.SYNC);
+        try (var cluster = TestCluster.startGrowing(directory, shape);
                 var clients = new Clients(cluster.namesrv())) {
             TestCluster.writeArgumentFiles(directory);
+            addBrokerNames(cluster);
             cluster.awaitFirstSend();
             Connections.admin(cluster.namesrv()).createTopic("growing", 2, Permission.READ_WRITE);
             consume(clients);
             try (var traffic = SendingApplication.start(cluster.namesrv(), "growing", SentMessageId.newRun(), PACE)) {
                 for (int step = 0; step < 3; step++) {
                     addTwo(cluster);
-                    requireEven(cluster, traffic, 10);
+                    requireEven(cluster, traffic);
                 }
-                assertThat(node(cluster, "copies", "3")).startsWith("0 ");
-                requireEven(cluster, traffic, 10);
                 cluster.kill("n5");
                 long death = System.nanoTime();
                 Sends.awaitMore(traffic);
                 remove(cluster, "n5", "n6");
-                // Five nodes share 26 copies: one has six.
-                requireEven(cluster, traffic, 20);
+                requireEven(cluster, traffic);
                 remove(cluster, "n1", "n4");
-                requireEven(cluster, traffic, 10);
+                requireEven(cluster, traffic);
                 traffic.stop();
                 Sends.requireNoneFailedButAt(List.of(death), traffic, PACE.threads());
                 cluster.awaitConverged("n0", "n2", "n3");
@@ -75,6 +75,21 @@ final class OneToSevenTest {
                 System.out.println(traffic.told());
             }
         }
+    }
+
+    private static List<String> names() {
+        return IntStream.range(0, BROKER_NAMES)
+                .mapToObj(number -> "broker-" + (char) ('a' + number))
+                .toList();
+    }
+
+    /// Before the first message, so that all logs are equally long.
+    private static void addBrokerNames(TestCluster cluster) throws Exception {
+        for (var name : names())
+            assertThat(trijet(cluster, "broker", "add", name)).startsWith("0 ");
+        Awaitility.await("producers may know all")
+                .atMost(Duration.ofMinutes(2))
+                .until(() -> !cluster.get("n0", "/v1/broker-names").toString().contains("readable"));
     }
 
     private void consume(Clients clients) throws Exception {
@@ -103,9 +118,9 @@ final class OneToSevenTest {
         nodes.removeAll(List.of(one, other));
     }
 
-    /// Each broker name takes messages, and each node's logs are within so many percent of the average.
-    private void requireEven(TestCluster cluster, SendingApplication traffic, int percent) {
-        for (var name : cluster.plan().groups()) Sends.awaitMore(traffic, name);
+    /// Each broker name takes messages, and each node's logs are within 10 % of the average.
+    private void requireEven(TestCluster cluster, SendingApplication traffic) {
+        for (var name : names()) Sends.awaitMore(traffic, name);
         Awaitility.await("even logs on " + nodes).atMost(TestCluster.PATIENCE).untilAsserted(() -> {
             var sizes = new ArrayList<Long>();
             for (var name : nodes)
@@ -113,7 +128,7 @@ final class OneToSevenTest {
                         .mapToLong(log -> log.end() - log.start())
                         .sum());
             long average = sizes.stream().mapToLong(Long::longValue).sum() / sizes.size();
-            assertThat(sizes).allSatisfy(size -> assertThat(size).isCloseTo(average, withinPercentage(percent)));
+            assertThat(sizes).allSatisfy(size -> assertThat(size).isCloseTo(average, withinPercentage(10)));
         });
     }
 
