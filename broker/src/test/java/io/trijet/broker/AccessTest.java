@@ -59,10 +59,7 @@ final class AccessTest {
                 settings -> settings.with(access));
         cluster.start();
         cluster.until(() -> cluster.nodes.stream()
-                .allMatch(node -> client(cluster, node, ADMIN)
-                                .ask(RequestCode.AUTH_LIST_USER, Fields.NONE)
-                                .code()
-                        == ResponseCode.SUCCESS));
+                .allMatch(node -> client(cluster, node, ADMIN).mayListUsers()));
         return cluster;
     }
 

@@ -40,8 +40,7 @@ final class RolesTest {
             throw new AssertionError(e);
         }
         cluster.start();
-        cluster.until(() ->
-                ask(cluster, ADMIN, RequestCode.AUTH_LIST_USER, Fields.NONE).code() == ResponseCode.SUCCESS);
+        cluster.until(() -> client(cluster, 0, ADMIN).mayListUsers());
         var ann = new UserInfo(ANN.user(), Optional.of(ANN.secret()), Optional.empty(), Optional.empty());
         var created =
                 client(cluster, 0, ADMIN).ask(RequestCode.AUTH_CREATE_USER, Fields.of("username", "ann"), ann.encode());

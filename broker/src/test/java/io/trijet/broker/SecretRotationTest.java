@@ -57,10 +57,7 @@ final class SecretRotationTest {
         }
         cluster.start();
         cluster.until(() -> cluster.nodes.stream()
-                .allMatch(node -> client(cluster, node, ADMIN)
-                                .ask(RequestCode.AUTH_LIST_USER, Fields.NONE)
-                                .code()
-                        == ResponseCode.SUCCESS));
+                .allMatch(node -> client(cluster, node, ADMIN).mayListUsers()));
         var admin = client(cluster, cluster.node(0), ADMIN);
         assertDone(admin.ask(RequestCode.AUTH_CREATE_USER, Fields.of("username", "team"), info(FORMER)));
         var all = AclInfo.entry("*", List.of("All"), List.of(), "Allow");

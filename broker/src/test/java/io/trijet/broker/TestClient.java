@@ -13,6 +13,7 @@ import io.trijet.protocol.MalformedFrameException;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.RequestSignature;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.name.Language;
@@ -120,6 +121,13 @@ final class TestClient implements SimulatedConnection.Client {
     /// Sends one message the ordinary way.
     int sendMessage(String topic, int queueId, String body, MessageProperties properties) {
         return send(RequestCode.SEND_MESSAGE_V2, sendFields(topic, queueId, properties), bytes(body), 0);
+    }
+
+    /// False also if the node closes the connection, as it does until it knows the users of now.
+    boolean mayListUsers() {
+        int asked = send(RequestCode.AUTH_LIST_USER, Fields.NONE);
+        cluster.until(() -> isClosed || isAnswered(asked));
+        return !isClosed && answer(asked).code() == ResponseCode.SUCCESS;
     }
 
     Frame sendMessage(String topic, String body) {

@@ -4,6 +4,7 @@ package io.trijet.broker.access;
 import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.Leadership;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.config.AccessSettings;
@@ -46,6 +47,12 @@ public final class FirstUser implements Feature {
         this.machine = machine;
         this.appender = appender;
         this.shared = shared;
+    }
+
+    /// Before the first request is served: until there is a super user, a permissive cluster lets anybody make one.
+    @Override
+    public void leadership(Leadership leadership) {
+        if (leadership instanceof Leadership.Leading) everySecond();
     }
 
     @Override
