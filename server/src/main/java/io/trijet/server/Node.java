@@ -91,6 +91,7 @@ public final class Node implements AutoCloseable {
     private final AtomicReference<ProcessFacts> facts;
     private final AtomicReference<BrokerNode> broker = new AtomicReference<>();
     private final Beginning beginning;
+    private final ShardPorts ports;
     private final AddedBrokerNames addedNames;
     private final AtomicBoolean closed = new AtomicBoolean();
     /// Written by the thread that opens the node, before clients are accepted.
@@ -125,6 +126,7 @@ public final class Node implements AutoCloseable {
         this.archive = archive;
         this.facts = facts;
         this.beginning = new Beginning(config, loops, network);
+        this.ports = new ShardPorts(config, listener, this::handle);
         this.addedNames = new AddedBrokerNames(whenFailed);
         this.member = config.memberAddresses().listen();
     }
@@ -269,9 +271,7 @@ public final class Node implements AutoCloseable {
             addresses.put("namesrv", listener.listen(nameServer.get()).toString());
         }
         var shards = recovered().config().shards();
-        for (var address : config.listening().more()) open(shards.get(address.shard()), address, addresses);
-        for (int number = config.node().shards().size(); number < shards.size(); number++)
-            openAdded(shards.get(number), number, addresses);
+        ports.open(shards, addresses);
         if (config.listening().grpc().isPresent())
             openGrpc(config.listening().grpc().get(), addresses);
         recovered().onAdmission(why -> {
@@ -295,21 +295,12 @@ public final class Node implements AutoCloseable {
         logStarted(known);
     }
 
-    /// Of a broker name that the cluster got since it was configured.
-    private void openAdded(String shard, int number, Map<String, String> addresses) throws IOException {
-        var first = config.listening().broker();
-        int port = config.node().addressOf(number).port();
-        boolean isShared = port == config.node().addressOf(0).port();
-        var address = new ServerConfig.ClientAddress(new Address(first.host(), port), number, false);
-        if (!isShared) open(shard, address, addresses);
-    }
-
     private final class ForAddedNames implements AddedBrokerNames.Host {
         @Override
         public void listen(ShardOpener.Lacking shard) throws IOException {
             var known = Objects.requireNonNull(facts.get());
             var addresses = new LinkedHashMap<>(known.addresses());
-            openAdded(shard.name(), shard.number(), addresses);
+            ports.openAdded(shard.name(), shard.number(), addresses);
             facts.set(facts(config, known.startedAt(), addresses));
             lanes.add(loops.lane(shard.name()));
         }
@@ -317,25 +308,6 @@ public final class Node implements AutoCloseable {
         @Override
         public void served(ShardOpener.Lacking shard) {
             registrations.start(recovered(), shard.name());
-        }
-    }
-
-    private void open(String shard, ServerConfig.ClientAddress address, Map<String, String> addresses)
-            throws IOException {
-        try {
-            var bound = listener.listen(
-                    address.listen(), (frame, connection) -> handle(frame, connection, address.shard()));
-            if (!address.isOptional()) addresses.put("group." + shard, bound.toString());
-        } catch (IOException e) {
-            if (!address.isOptional())
-                throw new IOException(
-                        e.getMessage() + ": clients reach " + shard
-                                + " there; set group-ports to free ports, or to none",
-                        e);
-            LOG.warn(
-                    "clients with a VIP channel cannot reach {}: {}; set vip-channel = false if nobody needs it",
-                    shard,
-                    e.getMessage());
         }
     }
 

@@ -137,7 +137,7 @@ final class VoterWish {
         if (copies == 0 || copies >= voters.size()) return "";
         return "\neach broker name is kept on " + nodes(copies) + " (trijet node copies)"
                 + "\nunless add-broker-names-after is 0s the cluster gets a broker name for each node: let clients"
-                + " through to their ports (trijet broker list)";
+                + " through to their ports, each 100 above the one before (group-ports)";
     }
 
     /// A node that has left forwards nothing, and clients ask for routes every 30 s.

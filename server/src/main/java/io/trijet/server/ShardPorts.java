@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.server;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.Connection;
+import io.trijet.protocol.MalformedFrameException;
+import io.trijet.server.config.ServerConfig;
+import io.trijet.server.remoting.Listener;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Opens the ports at which clients reach the broker names after the first, and those of the VIP channel. Each is
+/// noted in the `addresses` that the process tells.
+final class ShardPorts {
+    private static final Logger LOG = LoggerFactory.getLogger(ShardPorts.class);
+
+    private final ServerConfig config;
+    private final Listener listener;
+    private final Handler handler;
+
+    /// Takes a frame that came to the address of the shard with this number.
+    interface Handler {
+        void handle(MemorySegment frame, Connection connection, int shard) throws MalformedFrameException;
+    }
+
+    ShardPorts(ServerConfig config, Listener listener, Handler handler) {
+        this.config = config;
+        this.listener = listener;
+        this.handler = handler;
+    }
+
+    /// Of the shards that the node starts with.
+    void open(List<String> shards, Map<String, String> addresses) throws IOException {
+        for (var address : config.listening().more()) open(shards.get(address.shard()), address, addresses);
+        for (int number = config.node().shards().size(); number < shards.size(); number++)
+            openAdded(shards.get(number), number, addresses);
+    }
+
+    /// Of a broker name that the cluster got since it was configured.
+    void openAdded(String shard, int number, Map<String, String> addresses) throws IOException {
+        var first = config.listening().broker();
+        int port = config.node().addressOf(number).port();
+        boolean isShared = port == config.node().addressOf(0).port();
+        var address = new ServerConfig.ClientAddress(new Address(first.host(), port), number, false);
+        if (!isShared) open(shard, address, addresses);
+    }
+
+    private void open(String shard, ServerConfig.ClientAddress address, Map<String, String> addresses)
+            throws IOException {
+        try {
+            var bound = listener.listen(
+                    address.listen(), (frame, connection) -> handler.handle(frame, connection, address.shard()));
+            if (!address.isOptional()) addresses.put("group." + shard, bound.toString());
+        } catch (IOException e) {
+            if (!address.isOptional())
+                throw new IOException(
+                        e.getMessage() + ": clients reach " + shard
+                                + " there; set group-ports to free ports, or to none",
+                        e);
+            LOG.warn(
+                    "clients with a VIP channel cannot reach {}: {}; set vip-channel = false if nobody needs it",
+                    shard,
+                    e.getMessage());
+        }
+    }
+}
