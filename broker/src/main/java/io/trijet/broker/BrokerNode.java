@@ -259,7 +259,9 @@ public final class BrokerNode implements AutoCloseable {
     public void changeNodes(NodeList next, Consumer<Optional<String>> refusal) {
         var voting = view().shards().stream()
                 .map(NodeView.ShardView::replication)
-                .flatMap(shard -> NodeListRule.stillVoting(next, shard.shard(), shard.voters()).stream())
+                .flatMap(shard -> NodeListRule.stillVoting(next, shard.shard(), shard.voters())
+                        .or(() -> NodeListRule.withoutLeader(nodeList(), next, shard))
+                        .stream())
                 .findFirst();
         // A node that asks for its own removal is cut off before the answer comes.
         boolean isLeaving = next.gone().contains(config.self());

@@ -92,6 +92,21 @@ final class DisksTest {
     }
 
     @Test
+    void no_node_leaves_while_a_broker_name_has_no_leader() {
+        var leaving = new NodeId("n3");
+        assertThat(change(listed().with(leaving, Role.LEAVING))).isEmpty();
+        cluster.until(() -> keeping().equals(List.of(0, 1, 2)));
+        var left = listed().after(listed().with(Role.VOTER), new TreeMap<>(), Set.of(leaving));
+        cluster.node(1).kill();
+        cluster.node(2).kill();
+        cluster.pass(Duration.ofSeconds(3));
+        assertThat(change(left).orElseThrow()).contains("has no leader, and may need every node");
+        cluster.node(1).start();
+        cluster.pass(Duration.ofSeconds(5));
+        assertThat(change(left)).isEmpty();
+    }
+
+    @Test
     void a_repair_waits_for_room() {
         use(cluster.node(0), 80);
         cluster.node(3).kill();

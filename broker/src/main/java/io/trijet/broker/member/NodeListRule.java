@@ -3,6 +3,7 @@ package io.trijet.broker.member;
 
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.NodeId;
+import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.VotersView;
 import io.trijet.shard.config.AddedShard;
 import io.trijet.shard.config.NodeConfig;
@@ -99,6 +100,21 @@ public final class NodeListRule {
                 .filter(node -> voters.now().contains(node) || voters.next().contains(node))
                 .findFirst()
                 .map(node -> node + " still votes in " + shard + ": wait until it does not, and try again");
+    }
+
+    /// Why nobody may leave now: a shard without a leader may be amid a change of its voters that is not safe yet,
+    /// and need a node that its safe voters do not name.
+    public static Optional<String> withoutLeader(NodeList before, NodeList next, ReplicationView shard) {
+        var present = before.present().stream().map(Listed::node).toList();
+        boolean isAnyLeaving = next.present().stream()
+                        .map(Listed::node)
+                        .filter(present::contains)
+                        .count()
+                < present.size();
+        return isAnyLeaving && shard.leader().isEmpty()
+                ? Optional.of(shard.shard()
+                        + " has no leader, and may need every node to elect one: wait until it has, and try again")
+                : Optional.empty();
     }
 
     /// Why an operator's change should wait for nodes that are `down`: it could not end without them, or a shard

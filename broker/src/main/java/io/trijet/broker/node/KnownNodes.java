@@ -4,6 +4,7 @@ package io.trijet.broker.node;
 import io.trijet.broker.forming.StoredNodes;
 import io.trijet.environment.Environment;
 import io.trijet.environment.NodeId;
+import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.VotersView;
 import io.trijet.replication.WantedVoters;
 import io.trijet.shard.config.NodeConfig;
@@ -65,12 +66,13 @@ public final class KnownNodes {
         };
     }
 
-    /// The shard with this number has these voters, as far as that is safe. On its lane.
-    void tell(int shard, VotersView now) {
-        voters.put(shard, now);
+    /// How the shard with this number stands. Without a leader its safe voters may not be the last word. On its lane.
+    void tell(int shard, ReplicationView now) {
+        if (now.leader().isPresent()) voters.put(shard, now.voters());
+        else voters.remove(shard);
     }
 
-    /// True if every shard that has voters has those that the list wants, and no others.
+    /// True if every shard that clients know has a leader, and no other voters than the list wants.
     boolean isFulfilled(NodeList list) {
         if (config.added().areMissed()) return false;
         return IntStream.range(0, config.shards().size())

@@ -56,7 +56,7 @@ final class ViewPublisher {
                 .set(BrokerMetric.SENDS_WAITING, services.context().number(), waiting);
         var cluster = services.node().cluster();
         int number = services.context().number();
-        cluster.nodes().tell(number, picture.shard().replication().voters());
+        cluster.nodes().tell(number, picture.shard().replication());
         cluster.disks().stores(number, services.storage().housekeeping().storedBytes());
         latest = picture;
         return picture;
