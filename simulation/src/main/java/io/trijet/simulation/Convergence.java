@@ -84,6 +84,12 @@ final class Convergence {
         return allAnswered && atOnce && ends.values().stream().allMatch(one -> one.size() == 1);
     }
 
+    boolean areStatesEqual() {
+        var violations = new ArrayList<Violation>();
+        checkStates(violations::add);
+        return violations.isEmpty();
+    }
+
     /// Once the logs end together: what the members made of them must be equal, byte for byte.
     void checkStates(Consumer<Violation> violated) {
         states.forEach((shard, all) -> {

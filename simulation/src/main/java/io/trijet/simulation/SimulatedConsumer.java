@@ -28,6 +28,11 @@ final class SimulatedConsumer extends SimulatedApplication {
     private final QueueId queue;
     private long nextOffset;
     private long routedNanos;
+    /// A group without progress is told the end of a queue that retention has emptied, and later nothing: until a
+    /// commit was acknowledged that is no step back.
+    private long lastTold;
+
+    private boolean hasCommitted;
 
     SimulatedConsumer(SimulatedClient caller, String group, QueueId queue, ClientHistory history) {
         super(caller, queue.topic(), "consumer " + caller.self() + " " + group + " " + queue);
@@ -60,13 +65,15 @@ final class SimulatedConsumer extends SimulatedApplication {
             if (reply instanceof SimulatedClient.Reply.Answered(var frame) && frame.code() == ResponseCode.SUCCESS)
                 beginAt(number(frame, "offset"), source.get(), started);
             else if (reply instanceof SimulatedClient.Reply.Answered(var frame)
-                    && frame.code() == ResponseCode.QUERY_NOT_FOUND) beginAt(0, source.get(), started);
+                    && frame.code() == ResponseCode.QUERY_NOT_FOUND)
+                beginAt(hasCommitted ? 0 : lastTold, source.get(), started);
             else later(this::next);
         });
     }
 
     private void beginAt(long told, SimulatedMember source, long started) {
         nextOffset = told;
+        lastTold = told;
         history.add(
                 new ClientCall.OffsetRead(since(started), name(), source.id().name(), group, queue, told));
         pull();
@@ -143,6 +150,7 @@ final class SimulatedConsumer extends SimulatedApplication {
                     reply instanceof SimulatedClient.Reply.Answered(var frame) && frame.code() == ResponseCode.SUCCESS;
             history.add(new ClientCall.OffsetCommit(
                     since(started), name(), leader.get().id().name(), group, queue, offset, isAnswered));
+            hasCommitted |= isAnswered;
             if (isAnswered) pull();
             else later(this::pull);
         });

@@ -176,6 +176,9 @@ final class SimulationRun {
         contents.pull(load.queues(), demands, this::violated);
         // During the read another member may have become leader and begun a term.
         demands.demand("replicas are equal at the end", SETTLE_NANOS, convergence::logsEndTogether);
+        // A leader's state has a change a moment before its log has the record.
+        if (!convergence.areStatesEqual())
+            demands.demand("replicas are equal after that", SETTLE_NANOS, convergence::logsEndTogether);
         convergence.checkStates(this::violated);
         recoveries = cluster.recoveries();
         for (var member : cluster.members()) {
