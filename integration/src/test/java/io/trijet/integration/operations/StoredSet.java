@@ -140,9 +140,10 @@ final class StoredSet {
             DefaultLitePullConsumer consumer, Collection<MessageQueue> queues, long count, SortedSet<String> lines)
             throws Exception {
         consumer.setAutoCommit(false);
+        // A seek would race with the pulls that `assign` has begun.
+        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         consumer.start();
         consumer.assign(queues);
-        for (MessageQueue queue : queues) consumer.seekToBegin(queue);
         SortedSet<String> found = new TreeSet<>();
         Awaitility.await(count + " messages of " + queues)
                 .atMost(TestCluster.PATIENCE)
