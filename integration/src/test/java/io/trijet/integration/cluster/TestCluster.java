@@ -91,11 +91,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /// With another number of broker names than the mode usually has.
-    public static TestCluster startIn(Path directory, ClusterShape shape) throws Exception {
-        return start(ClusterPlan.of(shape, directory, PortPlan.startingAt(freeBlock())), nodeCommand());
-    }
-
-    /// The same, and each node has ports for nine broker names more.
+    /// Each node has ports for nine broker names more.
     public static TestCluster startGrowing(Path directory, ClusterShape shape) throws Exception {
         var cluster =
                 new TestCluster(ClusterPlan.of(shape, directory, PortPlan.startingAt(freeBlock())), nodeCommand());

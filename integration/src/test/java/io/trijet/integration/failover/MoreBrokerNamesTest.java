@@ -56,6 +56,7 @@ final class MoreBrokerNamesTest {
                         .untilAsserted(() -> assertThat(
                                         cluster.get("n1", "/health/ready").toString())
                                 .contains("broker-d, which this node cannot open", ":" + port));
+                assertThat(trijet(cluster, "status")).contains("broker-d, which this node cannot open");
                 assertThat(cluster.get("n0", "/v1/broker-names")
                                 .findValues("state")
                                 .getLast()
