@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -241,5 +242,24 @@ final class CopiesTest {
         assertThat(cluster.node(0).group(0).replication().replicas())
                 .extracting(ReplicationView.ReplicaView::role)
                 .containsExactly("leader", "follower", "follower", "follower", "learner");
+    }
+
+    /// The log does not reach it, as if it did not know the node that leads.
+    @Test
+    void a_node_that_was_away_hears_of_the_change_although_the_first_messages_are_lost() {
+        var away = cluster.node(4);
+        var lost = new TreeSet<String>();
+        for (var node : cluster.nodes)
+            node.surroundings =
+                    LosingNetwork.where((to, channel) -> to.equals(away.config.self()) && lost.contains(channel));
+        cluster.start();
+        away.kill();
+        keepThreeCopies();
+        lost.addAll(List.of(NAMES.getFirst(), "cluster nodes"));
+        away.start();
+        cluster.pass(Duration.ofSeconds(2));
+        assertThat(away.broker().nodeList().isAsFormed()).isTrue();
+        lost.remove("cluster nodes");
+        cluster.until(() -> away.broker().nodeList().equals(listed()));
     }
 }

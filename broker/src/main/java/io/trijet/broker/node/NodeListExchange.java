@@ -11,9 +11,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 
-/// Tells each member that is connected which nodes the cluster has, once they have changed.
+/// Tells the members which nodes the cluster has, once they have changed: each when it is connected, and one each
+/// second in turn, because that message may be lost.
 ///
-/// Who was away while they did may not know the node that leads now, and could learn it from no log.
+/// Who was away while they changed may not know the node that leads now, and could learn it from no log.
 final class NodeListExchange implements Feature {
     /// No shard can have this name.
     private static final String CHANNEL = "cluster nodes";
@@ -21,6 +22,7 @@ final class NodeListExchange implements Feature {
     private final ShardContext context;
     private final KnownNodes nodes;
     private final Network network;
+    private long turn;
 
     NodeListExchange(ShardContext context, KnownNodes nodes) {
         this.context = context;
@@ -31,6 +33,16 @@ final class NodeListExchange implements Feature {
     @Override
     public void start() {
         network.onReceive(CHANNEL, context.lane(), new Incoming());
+    }
+
+    @Override
+    public void everySecond() {
+        var config = context.config();
+        var list = config.nodes().list();
+        if (list.isAsFormed()) return;
+        var members = config.members();
+        var next = members.get(Math.floorMod(turn++, members.size())).node();
+        if (!next.equals(config.self())) send(network, next, list);
     }
 
     static void send(Network network, NodeId member, NodeList list) {
