@@ -21,6 +21,7 @@ final class FileImage {
     private byte[] durable = new byte[0];
     private long length;
     private long durableLength;
+    private int allocatedSectors;
     private final BitSet dirty = new BitSet();
     private final BitSet allocated = new BitSet();
     // Sectors that cannot be read until they are written as a whole.
@@ -52,13 +53,15 @@ final class FileImage {
 
     /// Number of sectors that a write of `[position, position + size)` must allocate.
     int newSectors(long position, long size) {
-        int from = sectorOf(position);
         int to = sectorOf(position + size + SECTOR - 1);
-        return (to - from) - allocated.get(from, to).cardinality();
+        int count = 0;
+        for (int free = allocated.nextClearBit(sectorOf(position)); free < to; free = allocated.nextClearBit(free + 1))
+            count++;
+        return count;
     }
 
     int allocatedSectors() {
-        return allocated.cardinality();
+        return allocatedSectors;
     }
 
     /// False if some of these bytes cannot be read.
@@ -101,6 +104,7 @@ final class FileImage {
             write(size, zeros);
             int keep = sectorOf(size + SECTOR - 1);
             allocated.clear(keep, Math.max(keep, sectorOf(old + SECTOR - 1)));
+            allocatedSectors = allocated.cardinality();
         }
         length = size;
     }
@@ -284,6 +288,7 @@ final class FileImage {
         int from = sectorOf(position);
         int to = sectorOf(position + size + SECTOR - 1);
         dirty.set(from, to);
+        allocatedSectors += newSectors(position, size);
         allocated.set(from, to);
     }
 
