@@ -3,7 +3,10 @@ package io.trijet.fuzz;
 
 import io.trijet.broker.BrokerAttack;
 import io.trijet.broker.filter.SqlFilterAttack;
+import io.trijet.broker.forming.FormingAttack;
 import io.trijet.broker.group.RegistrationMessageAttack;
+import io.trijet.broker.member.MemberAttacks;
+import io.trijet.broker.route.AddressAttack;
 import io.trijet.fuzz.input.FuzzTarget;
 import io.trijet.lab.LabAttack;
 import io.trijet.protocol.FrameAttack;
@@ -53,6 +56,10 @@ public enum Target {
     MEMBER_MESSAGE(MemberMessageAttack::new, "a replication message", 400, 1 << 20),
     BEAT(NodeHeartbeatAttack::new, "a member's heartbeat", 400, 1 << 20),
     CLOCK(ClockMessageAttack::new, "what members tell each other of their clocks", 400, 1 << 20),
+    FORMING(FormingAttack::create, "messages that form a cluster, with the list of nodes", 800, 1 << 20),
+    JOINING(MemberAttacks::joining, "what a new node tells the members", 400, 1 << 20),
+    DISK(MemberAttacks::disk, "what members tell each other of their disks", 400, 1 << 20),
+    ADDRESSES(AddressAttack::create, "what members tell each other of their client addresses", 800, 1 << 20),
     CLIENT_NEWS(RegistrationMessageAttack::new, "messages between members about their clients", 800, 1 << 20),
     ENVELOPE(ForwardedMessageAttack::new, "a request that a member forwards", 400, 1 << 20),
     CONFIG(ConfigAttack::new, "a node's configuration", 4096, 4 << 20),
