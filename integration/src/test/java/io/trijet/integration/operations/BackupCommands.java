@@ -38,6 +38,17 @@ public final class BackupCommands {
         run(arguments.toArray(String[]::new));
     }
 
+    /// All nodes lose their disks, get the backup, and are ready again.
+    static void startAnew(TestCluster cluster, Path backup) throws Exception {
+        for (var node : cluster.plan().nodes()) {
+            cluster.kill(node.name());
+            cluster.loseDisk(node.name());
+        }
+        restore(cluster.plan(), backup);
+        for (var node : cluster.plan().nodes()) cluster.launch(node.name());
+        for (var node : cluster.plan().nodes()) cluster.awaitReady(node.name());
+    }
+
     private static String run(String... arguments) throws IOException, InterruptedException {
         var process = ShortProcess.run(TestCluster.nodeCommand().line(arguments), TestCluster.PATIENCE);
         assertThat(process.isDone()).as(process.said()).isTrue();

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.cluster.ClusterMode;
-import io.trijet.harness.cluster.NodePlan;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.MqAdmin;
 import io.trijet.integration.client.Received;
@@ -66,8 +65,7 @@ final class BackupTest {
                 assertThat(backUp(cluster)).contains("is whole");
                 awaitLag(clients, COUNT);
             }
-            loseAll(cluster);
-            restore(cluster);
+            BackupCommands.startAnew(cluster, directory.resolve("backup"));
             try (Clients clients = new Clients(cluster.namesrv())) {
                 awaitLag(clients, COUNT);
                 Received received = new Received();
@@ -171,18 +169,5 @@ final class BackupTest {
 
     private String backUp(TestCluster cluster) throws IOException, InterruptedException {
         return BackupCommands.backUp(cluster.plan(), directory.resolve("backup"));
-    }
-
-    private static void loseAll(TestCluster cluster) throws Exception {
-        for (NodePlan node : cluster.plan().nodes()) {
-            cluster.kill(node.name());
-            cluster.loseDisk(node.name());
-        }
-    }
-
-    private void restore(TestCluster cluster) throws Exception {
-        BackupCommands.restore(cluster.plan(), directory.resolve("backup"));
-        for (NodePlan node : cluster.plan().nodes()) cluster.launch(node.name());
-        for (NodePlan node : cluster.plan().nodes()) cluster.awaitReady(node.name());
     }
 }

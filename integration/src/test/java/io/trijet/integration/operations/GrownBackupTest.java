@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.integration.operations;
+
+import static io.trijet.integration.cluster.NodeCommands.at;
+import static io.trijet.integration.cluster.NodeCommands.node;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.harness.cluster.ClusterMode;
+import io.trijet.harness.cluster.ClusterPlan;
+import io.trijet.harness.cluster.ClusterShape;
+import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.workload.SendingApplication;
+import io.trijet.integration.cluster.TestCluster;
+import io.trijet.protocol.Permission;
+import io.trijet.tools.cli.Connections;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalInt;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A backup that was begun with three nodes goes on after the cluster has grown, when no node has all broker names.
+@Tag("long")
+final class GrownBackupTest {
+    private static final String TOPIC = "growing";
+    private static final List<String> NAMES =
+            List.of("broker-a", "broker-b", "broker-c", "broker-d", "broker-e", "broker-f");
+    private static final ClusterShape SHAPE = ClusterShape.of(ClusterMode.RAFT, ClusterPlan.Flush.SYNC);
+    /// Until the names come, until producers may know them, and until these ask for routes.
+    private static final Duration USED_WITHIN = Duration.ofMinutes(4);
+
+    @TempDir
+    private Path backup;
+
+    @Test
+    void five_nodes_with_six_broker_names_are_restored_on_three() throws Exception {
+        var traffic = growAndBackUp();
+        var shape = new ClusterShape(SHAPE.mode(), 3, NAMES.size(), SHAPE.flush());
+        try (var restored = TestCluster.startGrowing(Files.createTempDirectory("trijet-restored"), shape)) {
+            BackupCommands.startAnew(restored, backup);
+            restored.awaitConverged("n0", "n1", "n2");
+            restored.requireSound(TOPIC, traffic, "n0", "n1", "n2");
+            try (var again = send(restored)) {
+                awaitSendsToAll(again);
+            }
+        }
+    }
+
+    private SendingApplication growAndBackUp() throws Exception {
+        var directory = Files.createTempDirectory("trijet-growing");
+        try (var cluster = TestCluster.startGrowing(directory, SHAPE)) {
+            TestCluster.writeArgumentFiles(directory);
+            cluster.awaitFirstSend();
+            Connections.admin(cluster.namesrv()).createTopic(TOPIC, 4, Permission.READ_WRITE);
+            try (var traffic = send(cluster)) {
+                assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is whole");
+                for (var name : cluster.add(2)) cluster.launch(name);
+                assertThat(node(cluster, "add", at(cluster, "n3"), at(cluster, "n4")))
+                        .startsWith("0 ");
+                awaitSendsToAll(traffic);
+                traffic.stop();
+                cluster.kill("n1");
+                assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is whole");
+                return traffic;
+            }
+        }
+    }
+
+    private static SendingApplication send(TestCluster cluster) throws Exception {
+        var pace = new SendingApplication.Pace(1, Duration.ofMillis(50), OptionalInt.empty());
+        return SendingApplication.start(cluster.namesrv(), TOPIC, SentMessageId.newRun(), pace);
+    }
+
+    private static void awaitSendsToAll(SendingApplication traffic) {
+        Awaitility.await("sends to all broker names")
+                .atMost(USED_WITHIN)
+                .until(() -> traffic.byGroup().keySet().containsAll(NAMES));
+    }
+}
