@@ -6,7 +6,8 @@ import java.lang.foreign.MemorySegment;
 /// Best-effort messages between the members of one cluster: any may be lost, delayed, repeated or reordered.
 ///
 /// The real network authenticates both ends and checks every message's bytes before it delivers the message. A
-/// received message was therefore sent by that member and is complete, but may be old.
+/// received message was therefore sent by that member and is complete, but may be old. No message reaches two
+/// processes of a member.
 public interface Network {
     /// The channel of nodes that are no members yet and ask to be taken in: the only one on which they are heard. They
     /// have proved that they know the cluster's secret, as members do, and may be lost to sight like these.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.world;
 
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import java.lang.foreign.MemorySegment;
@@ -58,14 +60,16 @@ public final class SimulatedNetwork {
                     || peer == endpoint
                     || !peer.isConnected(self)
                     || link(self, peer.self()).isCut()) continue;
-            world.at(
-                    link(self, peer.self()).arrivalNanos(0),
-                    () -> peer.arrive(() -> {
-                        var successor = endpoints.get(self);
-                        if (successor == endpoint || successor == null || !successor.isConnected(peer.self()))
-                            peer.lost(self);
-                    }));
+            world.at(link(self, peer.self()).arrivalNanos(0), () -> peer.arrive(() -> noticeEnd(endpoint, peer)));
         }
+    }
+
+    private void noticeEnd(NetworkEndpoint ended, NetworkEndpoint peer) {
+        var latest = endpoint(ended.self());
+        if (latest != ended && latest.isConnected(peer.self())) return;
+        peer.lost(ended.self());
+        // A successor that is paused may be about to take a connection which the peer has just given up.
+        if (latest != ended) connectLater(ended.self(), peer.self());
     }
 
     public void pause(NodeId self) {
@@ -149,13 +153,17 @@ public final class SimulatedNetwork {
         boolean isLost = link.loses();
         int copies = link.repeats() ? 2 : 1;
         long sentNanos = world.nanos();
+        var reached = new AtomicReference<@Nullable NetworkEndpoint>();
         for (int copy = 0; copy < copies; copy++) {
             byte[] bytes = NetworkEndpoint.copy(head, body);
             long arrival = link.arrivalNanos(bytes.length);
             if (isLost) continue;
             world.at(arrival, () -> {
                 if (link.isCut() || !sender.wasAliveAt(sentNanos)) return;
-                arrive(link, sender.self(), endpoint(to), channel, bytes);
+                var receiver = endpoint(to);
+                var first = reached.compareAndExchange(null, receiver);
+                // What one process got, no later one gets again.
+                if (first == null || first == receiver) arrive(link, sender.self(), receiver, channel, bytes);
             });
         }
     }

@@ -57,6 +57,32 @@ final class SimulatedNetworkTest {
     }
 
     @Test
+    void a_late_message_may_reach_the_next_process_but_none_reaches_two() {
+        startBoth();
+        network.quality(LinkQuality.PERFECT.withRepeat(1).withReorder(1).withDelay(1_000, 100 * MILLI));
+        sendNumbers(200);
+        var before = numbers();
+        heard.clear();
+        b.kill();
+        listen(b);
+        world.runFor(5_000 * MILLI);
+        assertThat(numbers()).isNotEmpty().doesNotContainAnyElementsOf(before);
+    }
+
+    @Test
+    void late_news_of_a_death_leaves_no_half_connection_to_a_paused_successor() {
+        startBoth();
+        network.quality(B, A, LinkQuality.PERFECT.withDelay(50 * MILLI, 0));
+        b.kill();
+        listen(b);
+        network.pause(B);
+        world.runFor(100 * MILLI);
+        network.resume(B);
+        sendNumbers(1);
+        assertThat(numbers()).containsExactly(0);
+    }
+
+    @Test
     void a_one_way_cut_stops_one_direction() {
         startBoth();
         network.cutOneWay(A, B);
