@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.replication.ReplicationView;
 import io.trijet.broker.BrokerNode;
 import io.trijet.broker.forming.InitialMembers;
 import io.trijet.broker.member.JoinRequests;
@@ -240,18 +241,24 @@ final class SimulatedCluster {
     }
 
     private boolean isWhole(String shard) {
-        var view = leader(shard).flatMap(member -> shard(member, shard));
-        if (view.isEmpty() || members.stream().anyMatch(member -> isLearner(member, shard))) return false;
-        return view.get().replication().replicas().stream().allMatch(replica -> replica.inSync());
+        var led = leader(shard).flatMap(member -> shard(member, shard)).map(NodeView.ShardView::replication);
+        return led.isPresent()
+                && members.stream().noneMatch(member -> isLearner(member, led.get()))
+                && led.get().replicas().stream().allMatch(replica -> replica.inSync());
     }
 
-    private static boolean isLearner(SimulatedMember member, String name) {
-        return shard(member, name).stream()
+    /// It is to vote and does not yet. The leader's view may be from before its disk was lost, and its own may not know
+    /// yet who votes.
+    private static boolean isLearner(SimulatedMember member, ReplicationView led) {
+        return shard(member, led.shard()).stream()
                 .map(NodeView.ShardView::replication)
-                .filter(view ->
-                        view.voters().isChanging() || view.voters().now().contains(member.id()))
-                .flatMap(view -> view.replicas().stream())
+                .filter(own -> isToVote(member, own) || isToVote(member, led))
+                .flatMap(own -> own.replicas().stream())
                 .anyMatch(row -> row.node().equals(member.id()) && row.role().equals("learner"));
+    }
+
+    private static boolean isToVote(SimulatedMember member, ReplicationView view) {
+        return view.voters().isChanging() || view.voters().now().contains(member.id());
     }
 
     static Optional<Leadership> leadership(SimulatedMember member, String name) {
