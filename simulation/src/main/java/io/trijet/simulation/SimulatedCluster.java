@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-import io.trijet.replication.ReplicationView;
 import io.trijet.broker.BrokerNode;
 import io.trijet.broker.forming.InitialMembers;
 import io.trijet.broker.member.JoinRequests;
@@ -11,6 +10,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationConfig;
+import io.trijet.replication.ReplicationView;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;

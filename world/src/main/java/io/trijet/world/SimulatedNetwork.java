@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.world;
 
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicReference;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// The simulated network between all machines of a world, with one link per direction.
 ///
