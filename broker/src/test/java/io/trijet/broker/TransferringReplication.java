@@ -42,6 +42,7 @@ final class TransferringReplication implements Replication {
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
         var heard = listener;
         if (heard == null) throw new AssertionError("not started");
+        heard.handsOver();
         heard.fenced(true);
         lane.at(clock.getAsLong() + TRY.toNanos(), () -> heard.fenced(false));
     }

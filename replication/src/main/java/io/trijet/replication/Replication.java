@@ -108,6 +108,9 @@ public interface Replication extends AutoCloseable {
         /// checkpoint is as young, it comes again at each start, before anything else.
         void restored(long position, byte[] state);
 
+        /// This member leads and is about to hand over: what is appended during this call goes to the next leader.
+        default void handsOver() {}
+
         /// From now on nothing may be appended although this member leads: it hands over. Or it goes on again
         /// (false).
         default void fenced(boolean isFenced) {}

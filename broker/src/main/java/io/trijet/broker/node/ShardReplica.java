@@ -170,13 +170,16 @@ final class ShardReplica implements Replication.Listener {
     }
 
     @Override
+    public void handsOver() {
+        machine.flushOffsets();
+    }
+
+    @Override
     public void fenced(boolean isFenced) {
         logger.info("fenced={} broker={} node={}", isFenced, context.name(), self);
         appender.fence(isFenced);
         publisher.tellLead();
-        if (isFenced || !appender.isOpen()) return;
-        machine.flushOffsets();
-        requests.serveParked();
+        if (appender.isOpen()) requests.serveParked();
     }
 
     @Override

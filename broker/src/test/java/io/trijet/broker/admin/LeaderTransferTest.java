@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.TransferOutcome;
 import java.util.ArrayList;
@@ -51,5 +53,26 @@ class LeaderTransferTest {
                 .isInstanceOfSatisfying(
                         TransferOutcome.Refused.class,
                         refused -> assertThat(refused.why()).contains("lead"));
+    }
+
+    @Test
+    void progress_that_the_leader_took_just_before_is_handed_over_with_the_lead() {
+        var world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+        world.settle();
+        world.createTopic("T", 1);
+        var line = world.connect();
+        var first = world.leader();
+        var next = first == world.node(0) ? world.node(1) : world.node(0);
+        world.heartbeat(first, line, "c1", "g", "T", "*");
+        world.world.runFor(ConsumerWorld.SECOND);
+        var progress = Fields.of("consumerGroup", "g", "topic", "T", "queueId", "0", "commitOffset", "75");
+        assertThat(world.ask(first, line, RequestCode.UPDATE_CONSUMER_OFFSET, progress)
+                        .code())
+                .isZero();
+
+        assertThat(transfer(world, first, next.machine().id().name())).isInstanceOf(TransferOutcome.Transferred.class);
+
+        var told = world.ask(next, world.connect(), RequestCode.QUERY_CONSUMER_OFFSET, progress);
+        assertThat(told.fields().get("offset")).isEqualTo("75");
     }
 }

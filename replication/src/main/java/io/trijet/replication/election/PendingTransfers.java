@@ -55,15 +55,16 @@ public final class PendingTransfers {
         return lastNanos;
     }
 
-    /// `why`, for people: a phrase.
+    /// Before the core hears of it: that may tell the next leader at once to take over. `why`, for people: a phrase.
     public void begin(NodeId to, String why, long nowNanos, Consumer<TransferOutcome> outcome) {
+        local.listener().handsOver();
         lastNanos = nowNanos;
         wanted = Optional.of(new Wanted(to, why, nowNanos + patienceNanos, outcome));
     }
 
     public void fenced() {
         isFenced = true;
-        local.fenced(true);
+        local.listener().fenced(true);
     }
 
     /// This member goes on leading.
@@ -93,7 +94,7 @@ public final class PendingTransfers {
     private void lift() {
         if (!isFenced) return;
         isFenced = false;
-        local.fenced(false);
+        local.listener().fenced(false);
     }
 
     private void finish(TransferOutcome outcome) {

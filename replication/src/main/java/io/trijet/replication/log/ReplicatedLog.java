@@ -120,7 +120,7 @@ public final class ReplicatedLog {
         return Objects.requireNonNull(pass, "not started");
     }
 
-    Replication.Listener listener() {
+    public Replication.Listener listener() {
         return Objects.requireNonNull(listener, "not started");
     }
 
@@ -242,10 +242,6 @@ public final class ReplicatedLog {
         meter.set(ReplicationMetric.TERM, leadership.term());
         history.leadership(leadership);
         listener().leadership(leadership);
-    }
-
-    public void fenced(boolean isFenced) {
-        listener().fenced(isFenced);
     }
 
     public void acknowledgement(Acknowledgement acknowledgement) {
