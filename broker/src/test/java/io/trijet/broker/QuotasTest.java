@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld.Node;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.RequestSignature;
 import io.trijet.protocol.ResponseCode;
@@ -246,6 +247,31 @@ final class QuotasTest {
             got.add((world.world.nanos() - began) / SECOND);
         }
         assertThat(got).containsExactly(0L, 0L, 1L);
+    }
+
+    @Test
+    void a_pull_that_was_held_back_does_not_undo_the_progress_that_overtook_it() {
+        for (int i = 0; i < 100; i++) world.send(TOPIC, 0, "m" + i);
+        var consumer = world.connect();
+        var leader = world.leader();
+        world.heartbeat(leader, consumer, "c1", "g", TOPIC, "*");
+        set("client:c1", Map.of(QuotaKind.MESSAGES_OUT.key(), "32/s"));
+        world.ask(leader, consumer, RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", TOPIC, 0, 0));
+        world.ask(leader, consumer, RequestCode.PULL_MESSAGE, ConsumerWorld.pull("g", TOPIC, 0, 32));
+        int commits = PullSysFlag.COMMIT_OFFSET | PullSysFlag.SUSPEND;
+        var pull = ConsumerWorld.pull("g", TOPIC, 0, 64, commits, 15_000, null, 1);
+        int held = world.post(leader, consumer, RequestCode.PULL_MESSAGE, pull);
+        var progress = Fields.of("consumerGroup", "g", "topic", TOPIC, "queueId", "0", "commitOffset", "70");
+        assertThat(world.ask(leader, consumer, RequestCode.UPDATE_CONSUMER_OFFSET, progress)
+                        .code())
+                .isZero();
+        assertThat(consumer.answer(held)).isEmpty();
+
+        world.world.runFor(2 * SECOND);
+
+        assertThat(consumer.answer(held).map(Frame::code)).hasValue(ResponseCode.SUCCESS);
+        var told = world.ask(leader, consumer, RequestCode.QUERY_CONSUMER_OFFSET, progress);
+        assertThat(told.fields().get("offset")).isEqualTo("70");
     }
 
     @Test

@@ -196,7 +196,8 @@ public interface Request {
         }
     }
 
-    /// `sysFlag` is read with `PullSysFlag`; `suspendMillis` counts only if it says so.
+    /// `sysFlag` is read with `PullSysFlag`; `suspendMillis` counts only if it says so, and so does
+    /// `commitOffset` unless it is negative.
     record Pull(
             String group,
             String topic,
@@ -210,7 +211,24 @@ public interface Request {
             Optional<String> expression,
             String expressionType,
             long subscriptionVersion)
-            implements Request {}
+            implements Request {
+        /// The same, but it commits nothing.
+        public Pull withoutProgress() {
+            return new Pull(
+                    group,
+                    topic,
+                    queueId,
+                    queueOffset,
+                    maxMessages,
+                    maxBytes,
+                    sysFlag,
+                    -1,
+                    suspendMillis,
+                    expression,
+                    expressionType,
+                    subscriptionVersion);
+        }
+    }
 
     /// `queueId` below 0 takes from all queues. `fromEnd`: where a group without progress begins in a queue
     /// whose first messages are gone.

@@ -139,7 +139,7 @@ public final class Quotas {
             // As if it had come only now, by the quotas of now.
             @Override
             public void judgeAgain() {
-                var again = new Asked(asked.request.arrivedAt(clock.nanos()), asked.topic, asked.shard);
+                var again = new Asked(asked.request.heldUntil(clock.nanos()), asked.topic, asked.shard);
                 pull(again, deadlineNanos, later, later);
             }
 

@@ -77,9 +77,11 @@ public record ArrivedRequest(
         return new ArrivedRequest(command, content, fields, body, format, path, arrivedNanos);
     }
 
-    /// The same as if it had come only now: it was made to wait, and may take as long as any other.
-    public ArrivedRequest arrivedAt(long nanos) {
-        return new ArrivedRequest(command, content, fields, body, format, connection, nanos);
+    /// The same after it was made to wait until `nanos`: it may take as long as one that comes then. A pull
+    /// commits nothing any more, since a later commit may have overtaken it.
+    public ArrivedRequest heldUntil(long nanos) {
+        var current = content instanceof Request.Pull pull ? pull.withoutProgress() : content;
+        return new ArrivedRequest(command, current, fields, body, format, connection, nanos);
     }
 
     /// Answers at once, where nobody handles it.
