@@ -32,6 +32,8 @@ public final class MirrorCommand implements Callable<Integer> {
     private static final Duration TELLS_EVERY = Duration.ofSeconds(10);
     private static final Duration LOOKS_EVERY = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(200);
+    private static final int LAST_TRIES = 5;
+    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
 
     @Mixin
     private Output output = new Output();
@@ -149,7 +151,7 @@ public final class MirrorCommand implements Callable<Integer> {
         }
     }
 
-    private void run(Mirror mirror) throws InterruptedException {
+    private void run(Mirror mirror) throws Failure, InterruptedException {
         long toldNanos = System.nanoTime();
         long lookedNanos = toldNanos;
         while (!(once && mirror.isCaughtUp())) {
@@ -167,11 +169,21 @@ public final class MirrorCommand implements Callable<Integer> {
             });
             tell(mirror.status());
         }
-        attempt(() -> {
-            mirror.copyProgress();
-            return 0;
-        });
         tell(mirror.status());
+        copyLastProgress(mirror);
+    }
+
+    /// Nobody copies it later, so whoever takes over must hear if it fails. An election is waited for.
+    private static void copyLastProgress(Mirror mirror) throws Failure, InterruptedException {
+        for (int left = LAST_TRIES - 1; ; left--) {
+            try {
+                mirror.copyProgress();
+                return;
+            } catch (Failure e) {
+                if (left == 0) throw e;
+                Thread.sleep(BETWEEN_TRIES);
+            }
+        }
     }
 
     private interface Step {

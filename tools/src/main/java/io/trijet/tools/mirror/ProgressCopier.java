@@ -1,34 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.mirror;
 
-import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.mirror.ProgressSearch.Copy;
 import io.trijet.tools.mirror.QueueCopier.Ends;
 import io.trijet.tools.mirror.QueueReader.UnreadableException;
 import io.trijet.tools.wire.ClusterAdmin;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apache.rocketmq.client.consumer.PullStatus;
 
-/// Translates how far consumer groups are, from offsets of the source to those of the copies. One thread.
-///
-/// Copies keep the order of their originals and say where these are. So the first copy that a group has not
-/// consumed is found by searching, whatever else was sent to the queue.
+/// Translates how far consumer groups are, from offsets of the source to those of the copies (`ProgressSearch`).
+/// One thread.
 final class ProgressCopier {
     private final ClusterAdmin origin;
     private final ClusterAdmin destination;
     private final Ends ends;
     private final NamePattern groups;
-    /// The source's offsets that were translated.
+    /// The source's offsets that were translated when all before them was copied.
     private final Map<String, Map<MessageQueue, Long>> done = new HashMap<>();
+
+    /// Where a group is in a queue of the source, which `copier` copies.
+    private record Place(QueueCopier copier, long nextOffset) {
+        MessageQueue source() {
+            return queue(copier.from());
+        }
+
+        boolean isCopied() {
+            return copier.copiedTo() >= nextOffset;
+        }
+    }
 
     ProgressCopier(ClusterAdmin origin, ClusterAdmin destination, Ends ends, NamePattern groups) {
         this.origin = origin;
@@ -37,88 +46,96 @@ final class ProgressCopier {
         this.groups = groups;
     }
 
+    /// A group that fails does not keep the others back: the first failure is thrown in the end.
     void copy(List<QueueCopier> copiers) throws Failure, InterruptedException {
-        var byQueue = copiers.stream().collect(Collectors.toMap(copier -> queue(copier.from()), copier -> copier));
+        var byTarget = copiers.stream().collect(Collectors.groupingBy(QueueCopier::to));
+        var failures = new ArrayList<Failure>();
         for (var group : origin.groups()) {
-            boolean isOurs = group.name().startsWith(Mirror.group(""));
-            if (!isOurs && groups.matches(group.name())) copy(group, byQueue);
+            if (group.name().startsWith(Mirror.group("")) || !groups.matches(group.name())) continue;
+            try {
+                copy(group, byTarget.values());
+            } catch (Failure e) {
+                var why = "the progress of group " + group.name() + " is not copied: " + e.getMessage();
+                failures.add(new Failure(e.code(), why, "try again, or leave the group out of --groups", e));
+            }
         }
+        if (!failures.isEmpty()) throw failures.getFirst();
     }
 
-    private void copy(GroupConfig group, Map<MessageQueue, QueueCopier> copiers) throws Failure, InterruptedException {
+    /// Each of `targets` has the copiers that fill one queue of the destination.
+    private void copy(GroupConfig group, Collection<List<QueueCopier>> targets) throws Failure, InterruptedException {
         var translated = done.computeIfAbsent(group.name(), _ -> new HashMap<>());
-        var moved = new TreeMap<MessageQueue, Long>();
-        progress(origin, group.name()).forEach((queue, progress) -> {
-            boolean isNew = !Long.valueOf(progress.consumerOffset()).equals(translated.get(queue));
-            if (copiers.containsKey(queue) && progress.consumerOffset() > 0 && isNew)
-                moved.put(queue, progress.consumerOffset());
-        });
+        var here = progress(origin, group.name());
+        var moved = targets.stream()
+                .map(copiers -> places(copiers, here))
+                .filter(places -> places.stream()
+                        .anyMatch(place -> place.nextOffset != translated.getOrDefault(place.source(), 0L)))
+                .toList();
         // Those who consume the copies know better.
         if (moved.isEmpty() || !destination.members(group.name()).isEmpty()) return;
         var there = progress(destination, group.name());
         if (there.isEmpty()) destination.createGroup(group);
-        for (var entry : moved.entrySet()) {
-            var copier = copiers.get(entry.getKey());
-            if (copier == null || copier.copiedTo() < entry.getValue()) continue;
-            copyOne(group.name(), copier, entry.getValue(), there);
-            translated.put(entry.getKey(), entry.getValue());
+        for (var places : moved) {
+            boolean isCopied = places.stream().allMatch(Place::isCopied);
+            var target = queue(places.getFirst().copier.to());
+            destination.commit(group.name(), target, translate(places, there.getOrDefault(target, 0L)));
+            if (isCopied) places.forEach(place -> translated.put(place.source(), place.nextOffset));
         }
     }
 
-    private void copyOne(
-            String group, QueueCopier copier, long offset, SortedMap<MessageQueue, ConsumeStats.Progress> there)
-            throws Failure, InterruptedException {
-        var target = queue(copier.to());
-        var known = there.get(target);
-        try {
-            long translated = translate(copier, offset);
-            if (known == null || known.consumerOffset() < translated) destination.commit(group, target, translated);
-        } catch (UnreadableException e) {
-            throw new Failure(ExitCode.TRY_AGAIN, copier.to() + ": " + e.getMessage(), "try again in a moment", e);
-        }
+    private static List<Place> places(List<QueueCopier> copiers, Map<MessageQueue, Long> progress) {
+        return copiers.stream()
+                .map(copier -> new Place(copier, progress.getOrDefault(queue(copier.from()), 0L)))
+                .toList();
     }
 
-    /// A group that has never consumed has no progress, and brokers refuse to tell of it.
-    private static SortedMap<MessageQueue, ConsumeStats.Progress> progress(ClusterAdmin cluster, String group)
-            throws Failure {
+    /// The oldest message that is not consumed, by queue: a group that pops acknowledges in any order. Brokers may
+    /// refuse to tell of a group that they do not know.
+    private static Map<MessageQueue, Long> progress(ClusterAdmin cluster, String group) throws Failure {
+        var offsets = new HashMap<MessageQueue, Long>();
         try {
-            return cluster.consumeStats(group);
+            cluster.consumeStats(group).forEach((queue, progress) -> offsets.put(queue, progress.oldestOffset()));
         } catch (Failure e) {
-            if (e.code() == ExitCode.UNREACHABLE || e.code() == ExitCode.TRY_AGAIN) throw e;
-            return new TreeMap<>();
+            if (e.code() != ExitCode.NO) throw e;
+        }
+        return offsets;
+    }
+
+    /// Where the group goes on in the one queue that these go into; not before `known`, where it is there.
+    private long translate(List<Place> places, long known) throws Failure, InterruptedException {
+        var target = places.getFirst().copier.to();
+        try {
+            // Before the sources' ends: whatever lies below it has an original below those.
+            long end = ends.target().end(target);
+            var sources = new ArrayList<ProgressSearch.Source>();
+            for (var place : places) {
+                var from = place.copier.from();
+                boolean isConsumed = ends.source().end(from) <= place.nextOffset;
+                sources.add(new ProgressSearch.Source(
+                        mark -> mark.isFrom(ends.mirror(), from), place.nextOffset, isConsumed));
+            }
+            return new ProgressSearch((from, before, wanted) -> firstCopy(target, from, before, wanted))
+                    .nextOffset(sources, Math.max(known, ends.target().begin(target)), end);
+        } catch (UnreadableException e) {
+            throw new Failure(ExitCode.TRY_AGAIN, target + ": " + e.getMessage(), "try again in a moment", e);
         }
     }
 
-    /// Offset of the first copy whose original is at `offset` or behind it; the end of the queue if there is none.
-    private long translate(QueueCopier copier, long offset) throws UnreadableException, InterruptedException {
-        long low = ends.target().begin(copier.to());
-        long end = ends.target().end(copier.to());
-        long high = end;
-        while (low < high) {
-            long middle = (low + high) >>> 1;
-            var original = originalFrom(copier, middle, end);
-            if (original.isPresent() && original.getAsLong() < offset) low = middle + 1;
-            else high = middle;
-        }
-        return low;
-    }
-
-    /// Which original the first copy has that stands there or behind it.
-    private OptionalLong originalFrom(QueueCopier copier, long from, long end)
+    /// A replica that does not have it yet must not make it seem that there is none.
+    private Optional<Copy> firstCopy(
+            org.apache.rocketmq.common.message.MessageQueue queue, long from, long end, Predicate<CopyMark> wanted)
             throws UnreadableException, InterruptedException {
         for (long at = from; at < end; ) {
-            var read = ends.target().read(copier.to(), at);
-            if (read.getPullStatus() == PullStatus.FOUND) {
-                var mark = read.getMsgFoundList().stream()
-                        .flatMap(message -> CopyMark.of(message).stream())
-                        .filter(one -> one.isFrom(ends.mirror(), copier.from()))
-                        .findFirst();
-                if (mark.isPresent()) return OptionalLong.of(mark.get().offset());
+            var read = ends.target().read(queue, at);
+            for (var message : QueueReader.found(read)) {
+                var mark = CopyMark.of(message).filter(wanted);
+                if (mark.isPresent() && message.getQueueOffset() < end)
+                    return Optional.of(new Copy(message.getQueueOffset(), mark.get()));
             }
-            if (read.getNextBeginOffset() <= at) break;
+            if (read.getNextBeginOffset() <= at) throw new UnreadableException("offset " + at + " is not served yet");
             at = read.getNextBeginOffset();
         }
-        return OptionalLong.empty();
+        return Optional.empty();
     }
 
     private static MessageQueue queue(org.apache.rocketmq.common.message.MessageQueue queue) {

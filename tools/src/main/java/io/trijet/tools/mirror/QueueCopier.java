@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.mirror;
 
+import static io.trijet.tools.mirror.QueueReader.found;
+
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.mirror.QueueReader.UnreadableException;
 import java.time.Duration;
@@ -8,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
-import org.apache.rocketmq.client.consumer.PullResult;
 import org.apache.rocketmq.client.consumer.PullStatus;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
@@ -120,10 +121,6 @@ final class QueueCopier {
             at = read.getNextBeginOffset();
         }
         return last;
-    }
-
-    private static List<MessageExt> found(PullResult read) {
-        return read.getPullStatus() == PullStatus.FOUND ? read.getMsgFoundList() : List.of();
     }
 
     /// Waits for messages, copies a batch of them, and returns the offset of the next.

@@ -4,10 +4,13 @@ package io.trijet.tools.mirror;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.util.Collection;
+import java.util.List;
 import org.apache.rocketmq.client.consumer.DefaultMQPullConsumer;
 import org.apache.rocketmq.client.consumer.PullResult;
+import org.apache.rocketmq.client.consumer.PullStatus;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 
@@ -26,6 +29,10 @@ final class QueueReader implements AutoCloseable {
 
         UnreadableException(Exception cause) {
             super(String.valueOf(cause.getMessage()).lines().findFirst().orElse("?"), cause);
+        }
+
+        UnreadableException(String why) {
+            super(why);
         }
     }
 
@@ -71,6 +78,10 @@ final class QueueReader implements AutoCloseable {
 
     PullResult read(MessageQueue queue, long offset) throws UnreadableException, InterruptedException {
         return checked(() -> consumer.pull(queue, ALL, offset, MOST));
+    }
+
+    static List<MessageExt> found(PullResult read) {
+        return read.getPullStatus() == PullStatus.FOUND ? read.getMsgFoundList() : List.of();
     }
 
     long begin(MessageQueue queue) throws UnreadableException, InterruptedException {
