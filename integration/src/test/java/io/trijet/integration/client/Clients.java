@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.integration.cluster.TestCluster;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;
@@ -14,6 +17,7 @@ import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
 import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /// Makes official clients with names of their own and shuts them all down in the end, the youngest first.
@@ -90,6 +94,24 @@ public final class Clients implements AutoCloseable {
         admin.start();
         shutdowns.push(admin::shutdown);
         return admin;
+    }
+
+    /// Ends a consumer that has got all of the topic, once its group's progress is safe. What it commits as it ends
+    /// would not do: that is sent one-way, and is lost if a leader is elected just then.
+    @SuppressWarnings("deprecation") // A push consumer has no other way to commit at once.
+    public void endWithoutLag(DefaultMQPushConsumer consumer, String topic) throws MQClientException {
+        var admin = admin();
+        var queues = consumer.fetchSubscribeMessageQueues(topic);
+        Awaitility.await("the group's progress to be safe")
+                .atMost(TestCluster.PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> {
+                    queues.forEach(consumer.getOffsetStore()::persist);
+                    var stats = admin.examineConsumeStats(consumer.getConsumerGroup(), topic);
+                    assertThat(stats.getOffsetTable().keySet()).containsAll(queues);
+                    assertThat(stats.computeTotalDiff()).isZero();
+                });
+        consumer.shutdown();
     }
 
     private void prepare(ClientConfig client, String instance) {

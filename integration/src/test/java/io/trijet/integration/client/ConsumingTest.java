@@ -175,7 +175,7 @@ final class ConsumingTest {
         DefaultMQPushConsumer first = fromFirst(group);
         start(first, before);
         before.await(30);
-        first.shutdown();
+        clients.endWithoutLag(first, topic);
 
         for (int i = 30; i < 40; i++) producer.send(new Message(topic, body(i)));
         Received after = new Received();

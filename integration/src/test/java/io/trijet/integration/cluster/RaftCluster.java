@@ -161,34 +161,6 @@ public final class RaftCluster implements AutoCloseable {
                         == plan().groups().size());
     }
 
-    /// Waits until the group's offsets in the topic are at the ends of all queues, and in the logs.
-    public void awaitConsumed(String consumerGroup, String topic, int queues) {
-        Awaitility.await(consumerGroup + " to be at the end of " + topic)
-                .atMost(TestCluster.PATIENCE)
-                .until(() -> admin().consumeStats(consumerGroup).entrySet().stream()
-                                .filter(queue -> queue.getKey().topic().equals(topic))
-                                .map(Map.Entry::getValue)
-                                .filter(progress -> progress.consumerOffset() == progress.brokerOffset())
-                                .count()
-                        == queues);
-        awaitQuiet();
-    }
-
-    /// Waits until nothing is written any more: what consumers committed is logged within a fifth of a second.
-    private void awaitQuiet() {
-        var before = new long[] {-1};
-        Awaitility.await("the logs to be quiet")
-                .atMost(TestCluster.PATIENCE)
-                .pollInterval(Duration.ofSeconds(1))
-                .until(() -> {
-                    long ends = 0;
-                    for (var node : plan().nodes()) for (var row : groups(node)) ends += row.end();
-                    boolean isQuiet = ends == before[0];
-                    before[0] = ends;
-                    return isQuiet;
-                });
-    }
-
     // ---- What is done to nodes
 
     public NodeProcess process(NodePlan node) {

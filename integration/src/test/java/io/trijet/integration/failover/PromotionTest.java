@@ -10,7 +10,6 @@ import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
 import io.trijet.integration.cluster.TestCluster;
-import java.time.Duration;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
@@ -90,17 +89,7 @@ final class PromotionTest {
             DefaultMQProducer producer = clients.producer();
             for (int i = 0; i < 50; i++) producer.send(message("m" + i));
             Received first = new Received();
-            consume(clients, group, first).shutdown();
-            // What a consumer commits is logged within a fifth of a second: the log is quiet once it is.
-            long[] end = {-1};
-            Awaitility.await()
-                    .atMost(TestCluster.PATIENCE)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> {
-                        long before = end[0];
-                        end[0] = cluster.replication("n0").end();
-                        return before == end[0];
-                    });
+            clients.endWithoutLag(consume(clients, group, first), topic);
             cluster.awaitConverged("n0", "n1", "n2");
             cluster.promote("n1", false);
             cluster.kill("n0");

@@ -44,7 +44,6 @@ final class RaftFailoverTest {
     private static final String GROUP = "broker-a";
     private static final int GROUPS = 3;
     private static final int QUEUES = 4;
-    private static final Duration ENDS_WITHIN = Duration.ofSeconds(30);
     /// For a send to a leader that sleeps.
     private static final Duration UNTIL_IT_WAKES = Duration.ofSeconds(30);
     private static final SendingApplication.Pace PACE =
@@ -179,12 +178,9 @@ final class RaftFailoverTest {
             sendToAllQueues(clients.producer(), "before", count);
             var first = new Received();
             var consumer = consumer(clients, group, first);
-            // Else what the listener has got, and not yet returned from, counts as not consumed.
-            consumer.setAwaitTerminationMillisWhenShutdown(ENDS_WITHIN.toMillis());
             consumer.start();
             first.await(count);
-            consumer.shutdown();
-            cluster.awaitConsumed(group, topic, GROUPS * QUEUES);
+            clients.endWithoutLag(consumer, topic);
         }
         var old = cluster.leader(GROUP);
         cluster.kill(old.node());

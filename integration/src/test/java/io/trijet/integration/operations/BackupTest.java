@@ -56,7 +56,7 @@ final class BackupTest {
                 keepForAMonth(clients);
                 DefaultMQProducer producer = clients.producer();
                 send(producer);
-                read(clients, group, COUNT).shutdown();
+                clients.endWithoutLag(read(clients, group, COUNT), topic);
                 moveLogsOn(clients, producer);
                 assertFirstIsFound(cluster);
                 assertThat(backUp(cluster)).contains("is whole");

@@ -9,9 +9,13 @@ import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
 import io.trijet.integration.cluster.SharedCluster;
 import io.trijet.integration.cluster.TestCluster;
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.body.GroupConfig;
 import io.trijet.tools.cli.CommandLineProgram;
+import io.trijet.tools.cli.Connections;
 import io.trijet.tools.cli.MirrorCommand;
 import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.wire.ClusterAdmin;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -20,6 +24,8 @@ import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /// `trijet mirror` between two running clusters, in both directions.
@@ -53,9 +59,9 @@ final class MirrorTest {
         consumer.subscribe(topic, "*");
         consumer.registerMessageListener(received.orderly());
         consumer.start();
-        List<MessageExt> messages = received.await(count);
-        consumer.shutdown();
-        return messages;
+        received.await(count);
+        clients.endWithoutLag(consumer, topic);
+        return received.messages();
     }
 
     private static List<String> bodies(List<MessageExt> messages) {
@@ -96,6 +102,31 @@ final class MirrorTest {
             assertThat(bodies(consume(here, Clients.unique("all"), FIRST + 30)))
                     .containsOnlyOnce(names("c", 10))
                     .hasSize(FIRST + 30);
+        }
+    }
+
+    @Test
+    void where_several_queues_go_into_one_a_group_skips_nothing_of_the_slowest() throws Exception {
+        try (TestCluster elsewhere = TestCluster.start(ClusterMode.SINGLE, 1);
+                Clients here = new Clients(SharedCluster.namesrv());
+                Clients there = new Clients(elsewhere.namesrv())) {
+            var source = new ClusterAdmin(Connections.parseNameServers(SharedCluster.namesrv()));
+            source.createTopic(topic, 1, Permission.READ_WRITE);
+            source.createGroup(GroupConfig.named(group));
+            var producer = here.producer();
+            Awaitility.await()
+                    .atMost(TestCluster.PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> source.route(topic).queues().size() == 3);
+            for (String name : List.of("broker-a", "broker-b")) {
+                producer.send(new Message(topic, name.getBytes(UTF_8)), new MessageQueue(topic, name, 0));
+                mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+            }
+            source.commit(group, new io.trijet.protocol.body.MessageQueue(topic, "broker-b", 0), 1);
+            mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+            there.producer().send(new Message(topic, "last".getBytes(UTF_8)));
+
+            assertThat(bodies(consume(there, group, 1))).containsExactly("broker-a", "broker-b", "last");
         }
     }
 
