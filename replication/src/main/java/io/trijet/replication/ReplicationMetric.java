@@ -5,8 +5,8 @@ import io.trijet.environment.Metric;
 
 /// The metrics of replication.
 public enum ReplicationMetric implements Metric {
-    TERM(Kind.GAUGE, Unit.COUNT, "Term this member is in."),
-    SAFE_END(Kind.GAUGE, Unit.BYTES, "Position below which the log is safe."),
+    TERM(Kind.GAUGE, Unit.COUNT, "Highest term that this member is in, of all broker names."),
+    SAFE_END(Kind.GAUGE, Unit.BYTES, "Position below which the log is safe, added up over the broker names."),
     UNSAFE_BYTES(
             Kind.GAUGE,
             Unit.BYTES,

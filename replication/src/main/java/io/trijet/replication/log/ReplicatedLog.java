@@ -127,7 +127,6 @@ public final class ReplicatedLog {
     /// The safe end becomes what a snapshot or a log that begins anew says. Nobody is told.
     void placeSafeEnd(long position) {
         safeEnd = position;
-        meter.set(ReplicationMetric.SAFE_END, position);
     }
 
     public Log log() {
@@ -214,7 +213,6 @@ public final class ReplicatedLog {
         assert end <= log.writtenEnd() : "safe end " + end + " past written end " + log.writtenEnd();
         safeEnd = end;
         history.safe();
-        meter.set(ReplicationMetric.SAFE_END, end);
         listener().safe(end);
     }
 
@@ -239,7 +237,6 @@ public final class ReplicatedLog {
     public void leadership(Leadership leadership) {
         leads = leadership instanceof Leadership.Leading;
         if (leads) caughtUp();
-        meter.set(ReplicationMetric.TERM, leadership.term());
         history.leadership(leadership);
         listener().leadership(leadership);
     }

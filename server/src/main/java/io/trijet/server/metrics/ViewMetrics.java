@@ -32,6 +32,8 @@ public final class ViewMetrics {
     /// Those of a meter that are replaced: they would be wrong on a node with several groups, or after one has led.
     static final Set<String> REPLACED = Stream.of(
                     StorageMetric.DAMAGED_RANGES,
+                    ReplicationMetric.SAFE_END,
+                    ReplicationMetric.TERM,
                     ReplicationMetric.UNSAFE_BYTES,
                     ReplicationMetric.FURTHEST_LAG_BYTES,
                     ReplicationMetric.IN_SYNC_REPLICAS)
@@ -61,6 +63,7 @@ public final class ViewMetrics {
             metrics.refusals(shard);
         }
         metrics.sums();
+        metrics.leaderSums();
         metrics.rocketMq();
         var snapshots = new ArrayList<MetricSnapshot>();
         metrics.gauges.values().forEach(gauge -> snapshots.add(gauge.build()));
@@ -147,15 +150,28 @@ public final class ViewMetrics {
         }
     }
 
-    /// Gauges of the node as a whole. Each group sets them, and one that stops leading would leave its last value
-    /// behind, so they are taken from the view.
+    /// Gauges of the node as a whole, to which each broker name has a part.
     private void sums() {
         long damaged = 0;
+        long safeEnds = 0;
+        long term = 0;
+        for (var shard : view.shards()) {
+            damaged += shard.damage().size();
+            safeEnds += shard.replication().safeEnd();
+            term = Math.max(term, shard.replication().leadership().term());
+        }
+        gauge(StorageMetric.DAMAGED_RANGES, damaged);
+        gauge(ReplicationMetric.SAFE_END, safeEnds);
+        gauge(ReplicationMetric.TERM, term);
+    }
+
+    /// The same of the broker names that this node leads. In a meter, one that stops leading would leave its last
+    /// value behind.
+    private void leaderSums() {
         long unsafe = 0;
         long furthestLag = 0;
         long inSync = Long.MAX_VALUE;
         for (var shard : view.shards()) {
-            damaged += shard.damage().size();
             var log = shard.replication();
             if (!(log.leadership() instanceof Leadership.Leading)) continue;
             var others = log.replicas().stream()
@@ -166,7 +182,6 @@ public final class ViewMetrics {
             inSync =
                     Math.min(inSync, others.stream().filter(ReplicaView::inSync).count());
         }
-        gauge(StorageMetric.DAMAGED_RANGES, damaged);
         if (inSync == Long.MAX_VALUE) return;
         gauge(ReplicationMetric.UNSAFE_BYTES, unsafe);
         gauge(ReplicationMetric.FURTHEST_LAG_BYTES, furthestLag);

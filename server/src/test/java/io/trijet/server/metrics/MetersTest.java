@@ -51,7 +51,7 @@ class MetersTest {
                 .contains("\ntrijet_replication_cuts_refused_total 0.0\n")
                 .contains("\ntrijet_broker_sends_refused_total 0.0\n")
                 .contains("\ntrijet_server_member_messages_dropped_total 0.0\n")
-                .doesNotContain("\ntrijet_replication_term ");
+                .doesNotContain("\ntrijet_replication_unsafe_bytes ");
     }
 
     /// A gauge that calls itself a counter could not be registered when it is first set.

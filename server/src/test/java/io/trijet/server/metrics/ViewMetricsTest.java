@@ -40,17 +40,22 @@ class ViewMetricsTest {
     }
 
     private static NodeView view(Leadership leadership, BrokerState state, List<Refusal> refusals) {
+        return view(List.of(shard("broker-a", leadership, 0, state, refusals)));
+    }
+
+    private static ShardView shard(
+            String name, Leadership leadership, long end, BrokerState state, List<Refusal> refusals) {
         var replicas = List.of(replica(SELF, 0), replica(LEADER, 0), replica(OTHER, 4_000_000));
         var replication = new ReplicationView(
-                "broker-a",
+                name,
                 ReplicationMode.RAFT,
                 SELF,
                 leadership,
                 Optional.of(LEADER),
                 0,
-                0,
-                0,
-                0,
+                end,
+                end,
+                end,
                 Acknowledgement.WHEN_SAFE,
                 "",
                 true,
@@ -59,9 +64,11 @@ class ViewMetricsTest {
                 new ReplicationView.VotersView(Set.of(SELF, LEADER), Set.of()),
                 List.of(),
                 replicas);
-        var group = new ShardView("broker-a", replication, 0, state, new TreeMap<>(), List.of(), 0, refusals, Map::of);
-        return new NodeView(
-                "trijet", "id", SELF, true, Optional.empty(), false, 0, 0, List.of(group), List::of, Map.of());
+        return new ShardView(name, replication, 0, state, new TreeMap<>(), List.of(), 0, refusals, Map::of);
+    }
+
+    private static NodeView view(List<ShardView> shards) {
+        return new NodeView("trijet", "id", SELF, true, Optional.empty(), false, 0, 0, shards, List::of, Map.of());
     }
 
     private static ReplicaView replica(NodeId node, long lag) {
@@ -114,5 +121,15 @@ class ViewMetricsTest {
                 .isEqualTo(1);
         assertThat(value(full, "trijet_refuses", "group", "broker-a", "what", "some-pulls"))
                 .isZero();
+    }
+
+    @Test
+    void gauges_without_a_label_tell_of_all_broker_names() {
+        var view = view(List.of(
+                shard("broker-a", new Leadership.Leading(7), 100, new BrokerState(), List.of()),
+                shard("broker-b", new Leadership.Following(2, Optional.of(LEADER)), 30, new BrokerState(), List.of())));
+
+        assertThat(value(view, "trijet_replication_term")).isEqualTo(7);
+        assertThat(value(view, "trijet_replication_safe_end_bytes")).isEqualTo(130);
     }
 }
