@@ -43,7 +43,6 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -58,8 +57,6 @@ import org.slf4j.LoggerFactory;
 final class RaftReplication extends ReplicatedMember {
     private static final Logger logger = LoggerFactory.getLogger(RaftReplication.class);
 
-    private static final long LEAVE_PAUSE_NANOS = 1_000_000_000L;
-
     private final Log log;
     private final FeatureLevel level;
     private final PendingProbes probes = new PendingProbes();
@@ -69,11 +66,9 @@ final class RaftReplication extends ReplicatedMember {
     private final WantedVoters wanted;
     private final RaftDriver raft;
     private final PendingTransfers transfers;
-    private final PreferredLeaderPolicy preferredLeader;
-    private final LeaderBalancer balancer;
+    private final LeadHandover handover;
     private long copiedConfigurations;
     private boolean isHeartbeatDue;
-    private boolean isLeaving;
 
     RaftReplication(ReplicationParts given, HardStateStore store) throws IOException {
         super(ReplicationMode.RAFT, given, store);
@@ -88,8 +83,15 @@ final class RaftReplication extends ReplicatedMember {
         transfers = new PendingTransfers(local, limits.consensus().maxElectionNanos() * 2);
         raft = new RaftDriver(
                 this, admission, configurations, transfers, given.environment().randomness());
-        preferredLeader = new PreferredLeaderPolicy(membership, detector, admission, limits.preferred());
-        balancer = new LeaderBalancer(membership, detector, admission, given.leaderCounts());
+        handover = new LeadHandover(
+                this,
+                raft,
+                transfers,
+                admission,
+                new LeadHandover.Policies(
+                        leading -> voterChange.successor(leading, configurations.voting()),
+                        new PreferredLeaderPolicy(membership, detector, admission, limits.preferred()),
+                        new LeaderBalancer(membership, detector, admission, given.leaderCounts())));
     }
 
     private void checkTerm(long ofLog, long remembered) throws IOException {
@@ -114,21 +116,9 @@ final class RaftReplication extends ReplicatedMember {
             boolean isUnaware = admission.isTrusted(member) && !replicator.confirms();
             if (!replicator.isStreaming() || isUnaware) greet(member);
         }
-        boolean mayAppend = !transfers.isUnderWay() && !isLeaving && local.safeEnd() >= leading.openingEnd();
+        boolean mayAppend = handover.isStaying() && local.safeEnd() >= leading.openingEnd();
         if (mayAppend && (admission.propose(leading, raft.term()) || changeVoters(leading))) local.onAppended();
-        if (transfers.isUnderWay() || isLeaving) return;
-        var successor = voterChange.successor(leading, configurations.voting());
-        boolean isPaused = transfers.lastNanos() != Long.MIN_VALUE && now - transfers.lastNanos() < LEAVE_PAUSE_NANOS;
-        if (successor.isPresent()) {
-            if (!isPaused) handOver(successor.get(), membership.self() + " does not vote any more");
-            return;
-        }
-        boolean isCalm = raft.isCalm();
-        if (isCalm && preferredLeader.isDue(leading, log.end(), transfers.lastNanos(), now))
-            handOver(preferredLeader.preferred(), preferredLeader.preferred() + " is preferred to lead it");
-        else
-            balancer.due(leading, isCalm, transfers.lastNanos(), now)
-                    .ifPresent(wish -> handOver(wish.to(), wish.why()));
+        handover.tend(leading, now);
     }
 
     @Override
@@ -154,10 +144,6 @@ final class RaftReplication extends ReplicatedMember {
     private boolean changeVoters(LeaderRole leading) throws IOException {
         return level.current() >= FeatureLevel.VOTERS
                 && raft.changeVoters(voterChange.target(leading, configurations.voting()));
-    }
-
-    private void handOver(NodeId to, String why) {
-        transfer(to, why, outcome -> logger.info("broker={} to={} why=\"{}\" outcome={}", shard, to, why, outcome));
     }
 
     // ---- What the others say
@@ -204,42 +190,7 @@ final class RaftReplication extends ReplicatedMember {
     @Override
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
         assert lane.isCurrent() : "transfer outside of the lane";
-        transfer(to, "it was asked to", outcome);
-    }
-
-    private void transfer(NodeId to, String why, Consumer<TransferOutcome> outcome) {
-        if (transfers.to().filter(to::equals).isPresent()) {
-            transfers.join(outcome);
-            return;
-        }
-        if (!transfers.isUnderWay() && raft.leader().filter(to::equals).isPresent()) {
-            outcome.accept(new TransferOutcome.Transferred(to, raft.term()));
-            return;
-        }
-        var refusal = whyNotTransfer(to);
-        if (!refusal.isEmpty()) {
-            outcome.accept(new TransferOutcome.Refused(refusal));
-            return;
-        }
-        transfers.begin(to, why, clock.nanos(), outcome);
-        try {
-            raft.decide(new Event.Transfer(raft.number(to)));
-        } catch (IOException e) {
-            fail(e);
-        }
-    }
-
-    private String whyNotTransfer(NodeId to) {
-        if (isEnded() || isDraining()) return membership.self() + " is ending";
-        if (membership.numberOf(to) < 0) return to + " is no member; members are " + membership.members();
-        if (detector.yields(to)) return to + " is to lead nothing: " + detector.whyYields(to);
-        if (!raft.isLeader())
-            return membership.self() + " does not lead "
-                    + raft.leader().map(leader -> "but " + leader + " does").orElse("and knows no leader");
-        return transfers
-                .to()
-                .map(other -> "it is just being handed over to " + other + ": ask again once that is done")
-                .orElse("");
+        handover.transfer(to, "it was asked to", outcome);
     }
 
     @Override
@@ -269,24 +220,7 @@ final class RaftReplication extends ReplicatedMember {
     @Override
     public void drain(Runnable whenDrained) {
         assert lane.isCurrent() : "drain outside of the lane";
-        if (isLeaving) throw new IllegalStateException("drained twice");
-        isLeaving = true;
-        var heir = role() instanceof LeaderRole leading ? heir(leading) : Optional.<NodeId>empty();
-        if (heir.isEmpty()) super.drain(whenDrained);
-        else transfer(heir.get(), membership.self() + " is to lead nothing", _ -> super.drain(whenDrained));
-    }
-
-    /// Who has most of the log among those that count.
-    private Optional<NodeId> heir(LeaderRole leading) {
-        Optional<NodeId> best = Optional.empty();
-        for (var member : membership.others()) {
-            var replicator = leading.replicator(member);
-            boolean isBetter = best.isEmpty()
-                    || replicator.onDisk() > leading.replicator(best.get()).onDisk();
-            boolean couldLead = admission.isVoter(member) && replicator.isInSync() && !detector.yields(member);
-            if (couldLead && isBetter) best = Optional.of(member);
-        }
-        return best;
+        handover.leave(() -> super.drain(whenDrained));
     }
 
     @Override

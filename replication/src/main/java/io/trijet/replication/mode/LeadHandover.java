@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.mode;
+
+import io.trijet.consensus.Event;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.Membership;
+import io.trijet.replication.TransferOutcome;
+import io.trijet.replication.election.LeaderBalancer;
+import io.trijet.replication.election.PendingTransfers;
+import io.trijet.replication.election.PreferredLeaderPolicy;
+import io.trijet.replication.election.VoterAdmission;
+import io.trijet.replication.leader.LeaderRole;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Decides when a leader hands its lead to another member, and to whom, and begins that (`raft`).
+///
+/// Owned by the shard's lane. One handover is under way at a time; the core of consensus carries it out.
+final class LeadHandover {
+    private static final Logger logger = LoggerFactory.getLogger(LeadHandover.class);
+
+    /// Between two tries of a leader that does not vote any more.
+    private static final long LEAVE_PAUSE_NANOS = 1_000_000_000L;
+
+    /// Reasons to hand over that nobody asked for, the most urgent first. `successor` names one if this member does
+    /// not vote any more.
+    record Policies(
+            Function<LeaderRole, Optional<NodeId>> successor,
+            PreferredLeaderPolicy preferred,
+            LeaderBalancer balancer) {}
+
+    private final ReplicatedMember member;
+    private final Membership membership;
+    private final RaftDriver raft;
+    private final PendingTransfers transfers;
+    private final VoterAdmission admission;
+    private final Policies policies;
+    private boolean isLeaving;
+
+    LeadHandover(
+            ReplicatedMember member,
+            RaftDriver raft,
+            PendingTransfers transfers,
+            VoterAdmission admission,
+            Policies policies) {
+        this.member = member;
+        this.raft = raft;
+        this.transfers = transfers;
+        this.admission = admission;
+        this.policies = policies;
+        membership = member.membership;
+    }
+
+    /// True unless the lead is being handed over, or the process is about to end.
+    boolean isStaying() {
+        return !transfers.isUnderWay() && !isLeaving;
+    }
+
+    /// Begins a handover if one is due.
+    void tend(LeaderRole leading, long nowNanos) {
+        if (!isStaying()) return;
+        long lastNanos = transfers.lastNanos();
+        var successor = policies.successor.apply(leading);
+        if (successor.isPresent()) {
+            boolean isPaused = lastNanos != Long.MIN_VALUE && nowNanos - lastNanos < LEAVE_PAUSE_NANOS;
+            if (!isPaused) handOver(successor.get(), membership.self() + " does not vote any more");
+            return;
+        }
+        boolean isCalm = raft.isCalm();
+        var preferred = policies.preferred;
+        if (isCalm && preferred.isDue(leading, member.local.log().end(), lastNanos, nowNanos))
+            handOver(preferred.preferred(), preferred.preferred() + " is preferred to lead it");
+        else
+            policies.balancer
+                    .due(leading, isCalm, lastNanos, nowNanos)
+                    .ifPresent(wish -> handOver(wish.to(), wish.why()));
+    }
+
+    private void handOver(NodeId to, String why) {
+        transfer(
+                to,
+                why,
+                outcome -> logger.info("broker={} to={} why=\"{}\" outcome={}", member.shard, to, why, outcome));
+    }
+
+    /// The outcome comes once. `why`, for people: a phrase.
+    void transfer(NodeId to, String why, Consumer<TransferOutcome> outcome) {
+        if (transfers.to().filter(to::equals).isPresent()) {
+            transfers.join(outcome);
+            return;
+        }
+        if (!transfers.isUnderWay() && raft.leader().filter(to::equals).isPresent()) {
+            outcome.accept(new TransferOutcome.Transferred(to, raft.term()));
+            return;
+        }
+        var refusal = whyNot(to);
+        if (!refusal.isEmpty()) {
+            outcome.accept(new TransferOutcome.Refused(refusal));
+            return;
+        }
+        transfers.begin(to, why, member.clock.nanos(), outcome);
+        try {
+            raft.decide(new Event.Transfer(raft.number(to)));
+        } catch (IOException e) {
+            member.fail(e);
+        }
+    }
+
+    private String whyNot(NodeId to) {
+        if (member.isEnded() || member.isDraining()) return membership.self() + " is ending";
+        if (membership.numberOf(to) < 0) return to + " is no member; members are " + membership.members();
+        if (member.detector.yields(to)) return to + " is to lead nothing: " + member.detector.whyYields(to);
+        if (!raft.isLeader())
+            return membership.self() + " does not lead "
+                    + raft.leader().map(leader -> "but " + leader + " does").orElse("and knows no leader");
+        return transfers
+                .to()
+                .map(other -> "it is just being handed over to " + other + ": ask again once that is done")
+                .orElse("");
+    }
+
+    /// The process is about to end. `then` runs once the lead is handed over, or cannot be.
+    void leave(Runnable then) {
+        if (isLeaving) throw new IllegalStateException("drained twice");
+        isLeaving = true;
+        var heir = member.role() instanceof LeaderRole leading ? heir(leading) : Optional.<NodeId>empty();
+        if (heir.isEmpty()) then.run();
+        else transfer(heir.get(), membership.self() + " is to lead nothing", _ -> then.run());
+    }
+
+    /// Who has most of the log among those that count.
+    private Optional<NodeId> heir(LeaderRole leading) {
+        Optional<NodeId> best = Optional.empty();
+        for (var other : membership.others()) {
+            var replicator = leading.replicator(other);
+            boolean isBetter = best.isEmpty()
+                    || replicator.onDisk() > leading.replicator(best.get()).onDisk();
+            boolean couldLead = admission.isVoter(other) && replicator.isInSync() && !member.detector.yields(other);
+            if (couldLead && isBetter) best = Optional.of(other);
+        }
+        return best;
+    }
+}
