@@ -14,10 +14,7 @@ import io.trijet.protocol.MalformedFrameException;
 import io.trijet.server.archive.Archive;
 import io.trijet.server.config.ConfigException;
 import io.trijet.server.config.ServerConfig;
-import io.trijet.server.grpc.GrpcAddresses;
-import io.trijet.server.grpc.GrpcCertificate;
 import io.trijet.server.grpc.GrpcPort;
-import io.trijet.server.grpc.SharedPortTls;
 import io.trijet.server.http.ControlApi;
 import io.trijet.server.http.NodeQueries;
 import io.trijet.server.http.ProcessFacts;
@@ -37,8 +34,6 @@ import io.trijet.server.real.TcpNetwork;
 import io.trijet.server.registration.Registrations;
 import io.trijet.server.remoting.Listener;
 import io.trijet.server.tls.NodeTls;
-import io.trijet.server.tls.TlsMode;
-import io.trijet.shard.config.Limit;
 import io.trijet.watchdog.LivenessSocket;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -58,7 +53,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,7 +81,7 @@ public final class Node implements AutoCloseable {
     private final ControlApi http;
     private final Registrations registrations;
     private final Optional<Archive> archive;
-    private final AtomicReference<@Nullable GrpcPort> grpc = new AtomicReference<>();
+    private final GrpcEntrance grpc;
     private final AtomicReference<ProcessFacts> facts;
     private final AtomicReference<BrokerNode> broker = new AtomicReference<>();
     private final Beginning beginning;
@@ -127,6 +121,7 @@ public final class Node implements AutoCloseable {
         this.facts = facts;
         this.beginning = new Beginning(config, loops, network);
         this.ports = new ShardPorts(config, listener, this::handle);
+        this.grpc = new GrpcEntrance(config, loops, tls, listener);
         this.addedNames = new AddedBrokerNames(whenFailed);
         this.member = config.memberAddresses().listen();
     }
@@ -272,16 +267,14 @@ public final class Node implements AutoCloseable {
         }
         var shards = recovered().config().shards();
         ports.open(shards, addresses);
-        if (config.listening().grpc().isPresent())
-            openGrpc(config.listening().grpc().get(), addresses);
+        grpc.listen(recovered(), this::handle).ifPresent(address -> addresses.put("grpc", address.toString()));
         recovered().onAdmission(why -> {
-            var clients = Optional.ofNullable(grpc.get());
             if (why.isPresent()) {
                 listener.shut();
-                clients.ifPresent(GrpcPort::shut);
+                grpc.port().ifPresent(GrpcPort::shut);
             } else {
                 listener.open();
-                clients.ifPresent(GrpcPort::open);
+                grpc.port().ifPresent(GrpcPort::open);
             }
         });
         addresses.put("member", member.toString());
@@ -308,39 +301,6 @@ public final class Node implements AutoCloseable {
         @Override
         public void served(ShardOpener.Lacking shard) {
             registrations.start(recovered(), shard.name());
-        }
-    }
-
-    /// The usual port may be another program's: then the node does without.
-    private void openGrpc(ServerConfig.ClientAddress address, Map<String, String> addresses) throws IOException {
-        var broker = recovered();
-        var node = broker.config();
-        var host = node.member(node.self()).broker().host();
-        var listen = address.listen();
-        var known = GrpcAddresses.begin(
-                broker.requests(),
-                node.shards().getFirst(),
-                node.self().name(),
-                new Address(host, listen.port()),
-                loops.group().next());
-        var certificate = new GrpcCertificate(tls, List.of(host, "localhost", "127.0.0.1"));
-        boolean mayBePlain = config.tls().clients() != TlsMode.ENFORCING;
-        var parts = new GrpcPort.Parts(
-                this::handle,
-                broker,
-                () -> node.added().open(),
-                node.settings().protocol(),
-                node.settings().limits().count(Limit.MAX_CALLS_PER_CONNECTION),
-                () -> node.settings().delays(),
-                known);
-        try {
-            grpc.set(GrpcPort.open(listen, loops, new SharedPortTls(certificate, mayBePlain, listener::admits), parts));
-            addresses.put("grpc", listen.toString());
-        } catch (IOException e) {
-            if (!address.isOptional()) throw e;
-            LOG.warn(
-                    "clients of version 5 (gRPC) cannot connect: {}; set grpc-listen to a free port, or to none",
-                    e.getMessage());
         }
     }
 
@@ -394,7 +354,7 @@ public final class Node implements AutoCloseable {
     public boolean drain() {
         registrations.close();
         listener.stopAccepting();
-        Optional.ofNullable(grpc.get()).ifPresent(GrpcPort::sendAway);
+        grpc.port().ifPresent(GrpcPort::sendAway);
         var known = broker();
         if (known.isEmpty()) return true;
         var drained = new CountDownLatch(1);
@@ -418,7 +378,7 @@ public final class Node implements AutoCloseable {
         detector.close();
         liveness.ifPresent(LivenessSocket::close);
         listener.close();
-        Optional.ofNullable(grpc.get()).ifPresent(GrpcPort::close);
+        grpc.port().ifPresent(GrpcPort::close);
         http.close();
         network.close();
         tls.close();
