@@ -21,13 +21,11 @@ import io.trijet.broker.upgrade.UpgradeOutcome;
 import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.ShardStatus;
 import io.trijet.environment.Connection;
-import io.trijet.environment.Disk;
 import io.trijet.environment.Environment;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.Credentials;
-import io.trijet.replication.MemberHealth;
 import io.trijet.replication.Membership;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.ReplicationView.VotersView;
@@ -54,10 +52,8 @@ import io.trijet.storage.kept.KeptAsk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -96,7 +92,7 @@ public final class BrokerNode implements AutoCloseable {
     /// The same with replication of one's own choice.
     BrokerNode(NodeConfig configured, Environment outside, ReplicationOpener opener) throws IOException {
         var initialMembers = InitialMembers.read(outside.disk());
-        readNodes(configured, outside.disk(), initialMembers.keySet());
+        StoredNodes.follow(configured, outside.disk(), initialMembers.keySet());
         var present = DataDirectory.identity(outside.disk())
                 .map(DataDirectory.Identity::shards)
                 .orElse(List.of());
@@ -144,22 +140,6 @@ public final class BrokerNode implements AutoCloseable {
                 .map(status -> status.shard().replication().voters())
                 .distinct()
                 .toList();
-    }
-
-    /// From now on the cluster has the nodes that were listed last, whatever this one is configured for.
-    private static void readNodes(NodeConfig config, Disk disk, Set<NodeId> initialMembers) throws IOException {
-        var list = StoredNodes.read(disk);
-        if (list.isAsFormed()) {
-            InitialMembers.check(
-                    initialMembers,
-                    config.members().stream().map(NodeConfig.Member::node).toList());
-            return;
-        }
-        if (list.present().stream().noneMatch(listed -> listed.node().equals(config.self())))
-            throw new IOException(
-                    "node " + config.self() + " was removed from the cluster: to add it again, use an empty"
-                            + " data directory and run 'trijet node add'");
-        config.nodes().become(list);
     }
 
     /// Formats an empty data directory and returns its directory id. A node counts in its cluster once every
@@ -257,12 +237,7 @@ public final class BrokerNode implements AutoCloseable {
     /// that is refused comes on the first shard's lane; empty once the wish is safe. `view` shows how far the
     /// shards are.
     public void changeNodes(NodeList next, Consumer<Optional<String>> refusal) {
-        var voting = view().shards().stream()
-                .map(NodeView.ShardView::replication)
-                .flatMap(shard -> NodeListRule.stillVoting(next, shard.shard(), shard.voters())
-                        .or(() -> NodeListRule.withoutLeader(nodeList(), next, shard))
-                        .stream())
-                .findFirst();
+        var voting = stillNeeded(next);
         // A node that asks for its own removal is cut off before the answer comes.
         boolean isLeaving = next.gone().contains(config.self());
         if (voting.isPresent()) refusal.accept(voting);
@@ -272,7 +247,13 @@ public final class BrokerNode implements AutoCloseable {
 
     /// Why `changeNodes` would refuse, on the first shard's lane; empty if it would not. Changes nothing.
     public void judgeNodes(NodeList next, Consumer<Optional<String>> refusal) {
-        replicas.first().judgeNodes(next, refusal);
+        replicas.first()
+                .judgeNodes(next, why -> refusal.accept(stillNeeded(next).or(() -> why)));
+    }
+
+    private Optional<String> stillNeeded(NodeList next) {
+        var shards = view().shards().stream().map(NodeView.ShardView::replication);
+        return NodeListRule.stillNeeded(nodeList(), next, shards.toList());
     }
 
     /// The nodes that are to vote in every shard, as far as that is safe and known here; none: those that the
@@ -294,21 +275,6 @@ public final class BrokerNode implements AutoCloseable {
     /// The list of nodes that was heard last.
     public NodeList nodeList() {
         return config.nodes().list();
-    }
-
-    /// The nodes that are there and do not have the shard with this number yet.
-    public List<NodeId> lacking(int shardNumber) {
-        return detector.all().entrySet().stream()
-                .filter(member -> member.getValue().state() == MemberHealth.State.ALIVE)
-                .map(Map.Entry::getKey)
-                .filter(member -> shards(member) <= shardNumber)
-                .toList();
-    }
-
-    private int shards(NodeId member) {
-        return member.equals(config.self())
-                ? replicas.all().size()
-                : detector.claims(member).size();
     }
 
     /// All nodes of the cluster.
@@ -361,15 +327,7 @@ public final class BrokerNode implements AutoCloseable {
 
     /// The shards for which this node has known no leader for longer than `patience`.
     public Set<String> leaderless(Duration patience) {
-        long now = clock.nanos();
-        var found = new TreeSet<String>();
-        for (int number = 0; number < config.shards().size(); number++) {
-            var lead = leads.of(number);
-            boolean isLong = now - lead.sinceNanos() > patience.toNanos();
-            if (lead.leader().isEmpty() && isLong && !config.added().isComing(number))
-                found.add(config.shards().get(number));
-        }
-        return found;
+        return leads.leaderless(config, clock.nanos() - patience.toNanos());
     }
 
     /// What is wrong with this node that does not keep it from serving, each with what to do. Any thread.

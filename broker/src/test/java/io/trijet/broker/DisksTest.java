@@ -79,6 +79,13 @@ final class DisksTest {
         return refusals.getFirst();
     }
 
+    private Optional<String> dryRun(NodeList list) {
+        var refusals = new ArrayList<Optional<String>>();
+        cluster.node(0).broker().judgeNodes(list, refusals::add);
+        cluster.until(() -> !refusals.isEmpty());
+        return refusals.getFirst();
+    }
+
     @Test
     void a_removal_is_refused_until_the_node_that_takes_the_copy_has_room() {
         use(cluster.node(0), 80);
@@ -101,6 +108,7 @@ final class DisksTest {
         cluster.node(2).kill();
         cluster.pass(Duration.ofSeconds(3));
         assertThat(change(left).orElseThrow()).contains("has no leader, and may need every node");
+        assertThat(dryRun(left)).isEqualTo(change(left));
         cluster.node(1).start();
         cluster.pass(Duration.ofSeconds(5));
         assertThat(change(left)).isEmpty();

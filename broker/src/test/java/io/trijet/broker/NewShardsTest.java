@@ -213,7 +213,7 @@ final class NewShardsTest {
                 .startsWith("the cluster has broker-d, which this node cannot open: ");
         assertThat(failing.count(BrokerMetric.NAMES_NOT_OPENED)).isOne();
         assertThat(permissions(0, "plain")).containsOnlyKeys("broker-a", "broker-b", "broker-c");
-        assertThat(cluster.node(0).broker().lacking(3)).containsExactly(failing.config.self());
+        assertThat(cluster.node(0).broker().newShards().nodesWithout(3)).containsExactly(failing.config.self());
 
         failing.machine.disk().leaveAll();
         failing.opensNewShards = true;

@@ -2,11 +2,14 @@
 package io.trijet.broker.forming;
 
 import io.trijet.environment.Disk;
+import io.trijet.environment.NodeId;
+import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /// The cluster's nodes as this one last heard them: a file in its data directory, for the next start. The
 /// cluster's log has them, too, but is read only after the others are connected.
@@ -29,5 +32,21 @@ public final class StoredNodes {
         } catch (IllegalArgumentException e) {
             throw new IOException("file " + FILE + " is damaged: " + e.getMessage(), e);
         }
+    }
+
+    /// From now on the cluster has the nodes that were listed last, whatever this one is configured for.
+    public static void follow(NodeConfig config, Disk root, Set<NodeId> initialMembers) throws IOException {
+        var list = read(root);
+        if (list.isAsFormed()) {
+            InitialMembers.check(
+                    initialMembers,
+                    config.members().stream().map(NodeConfig.Member::node).toList());
+            return;
+        }
+        if (list.present().stream().noneMatch(listed -> listed.node().equals(config.self())))
+            throw new IOException(
+                    "node " + config.self() + " was removed from the cluster: to add it again, use an empty"
+                            + " data directory and run 'trijet node add'");
+        config.nodes().become(list);
     }
 }

@@ -94,8 +94,18 @@ public final class NodeListRule {
         return Optional.empty();
     }
 
+    /// Why the nodes that are gone in `next` may not leave yet, by how each of the shards stands.
+    public static Optional<String> stillNeeded(NodeList before, NodeList next, List<ReplicationView> shards) {
+        return shards.stream()
+                .flatMap(shard ->
+                        stillVoting(next, shard.shard(), shard.voters())
+                                .or(() -> withoutLeader(before, next, shard))
+                                .stream())
+                .findFirst();
+    }
+
     /// Why a node may not leave yet: it is one of the shard's voters.
-    public static Optional<String> stillVoting(NodeList next, String shard, VotersView voters) {
+    static Optional<String> stillVoting(NodeList next, String shard, VotersView voters) {
         return next.gone().stream()
                 .filter(node -> voters.now().contains(node) || voters.next().contains(node))
                 .findFirst()
@@ -104,7 +114,7 @@ public final class NodeListRule {
 
     /// Why nobody may leave now: a shard without a leader may be amid a change of its voters that is not safe yet,
     /// and need a node that its safe voters do not name.
-    public static Optional<String> withoutLeader(NodeList before, NodeList next, ReplicationView shard) {
+    static Optional<String> withoutLeader(NodeList before, NodeList next, ReplicationView shard) {
         var present = before.present().stream().map(Listed::node).toList();
         boolean isAnyLeaving = next.present().stream()
                         .map(Listed::node)

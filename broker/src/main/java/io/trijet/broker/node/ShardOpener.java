@@ -2,9 +2,13 @@
 package io.trijet.broker.node;
 
 import io.trijet.environment.Lane;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.MemberHealth;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.NodeConfig;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -81,6 +85,21 @@ public final class ShardOpener {
         trouble = now;
         node.environment().meter().add(BrokerMetric.NAMES_NOT_OPENED, 1);
         LOG.error("{}", now);
+    }
+
+    /// The nodes that are there and do not have the shard with this number yet. Any thread.
+    public List<NodeId> nodesWithout(int shardNumber) {
+        return node.detector().all().entrySet().stream()
+                .filter(member -> member.getValue().state() == MemberHealth.State.ALIVE)
+                .map(Map.Entry::getKey)
+                .filter(member -> shardCount(member) <= shardNumber)
+                .toList();
+    }
+
+    private int shardCount(NodeId member) {
+        return member.equals(config.self())
+                ? replicas.all().size()
+                : node.detector().claims(member).size();
     }
 
     /// What an operator has to see to. Any thread.

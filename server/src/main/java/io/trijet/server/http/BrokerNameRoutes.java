@@ -49,7 +49,9 @@ final class BrokerNameRoutes {
             if (added.stream().noneMatch(shard -> shard.name().equals(name)))
                 names.add(new BrokerName(name, state(BrokerName.OPEN, closed, name), List.of()));
         for (var shard : added) {
-            var missing = node.lacking(names.size()).stream().map(NodeId::name).toList();
+            var missing = node.newShards().nodesWithout(names.size()).stream()
+                    .map(NodeId::name)
+                    .toList();
             var stage = shard.stage().name().toLowerCase(Locale.ROOT);
             names.add(new BrokerName(shard.name(), state(stage, closed, shard.name()), missing));
         }

@@ -6,6 +6,8 @@ import io.trijet.shard.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /// The leader of each shard as this node knows it. Each shard's lane reports its own; any thread may read.
@@ -39,6 +41,18 @@ public final class ShardLeaders {
     public boolean isNoneHere() {
         for (int i = 0; i < leads.length(); i++) if (leads.get(i).isHere) return false;
         return true;
+    }
+
+    /// The shards that clients know and that have had no leader since before `sinceNanos`.
+    public Set<String> leaderless(NodeConfig config, long sinceNanos) {
+        var found = new TreeSet<String>();
+        for (int number = 0; number < config.shards().size(); number++) {
+            var lead = leads.get(number);
+            boolean isLong = sinceNanos - lead.sinceNanos > 0;
+            if (lead.leader.isEmpty() && isLong && !config.added().isComing(number))
+                found.add(config.shards().get(number));
+        }
+        return found;
     }
 
     /// Hears, on the lane of the shard it is about, that something changed. Before the node starts.
