@@ -237,18 +237,18 @@ public final class BrokerNode implements AutoCloseable {
     /// that is refused comes on the first shard's lane; empty once the wish is safe. `view` shows how far the
     /// shards are.
     public void changeNodes(NodeList next, Consumer<Optional<String>> refusal) {
-        var voting = stillNeeded(next);
+        var needed = stillNeeded(next);
         // A node that asks for its own removal is cut off before the answer comes.
         boolean isLeaving = next.gone().contains(config.self());
-        if (voting.isPresent()) refusal.accept(voting);
+        if (needed.isPresent()) refusal.accept(needed);
         else
             replicas.first().changeNodes(next, why -> refusal.accept(why.filter(_ -> !(isLeaving && nodes.hasLeft()))));
     }
 
     /// Why `changeNodes` would refuse, on the first shard's lane; empty if it would not. Changes nothing.
     public void judgeNodes(NodeList next, Consumer<Optional<String>> refusal) {
-        replicas.first()
-                .judgeNodes(next, why -> refusal.accept(stillNeeded(next).or(() -> why)));
+        var needed = stillNeeded(next);
+        replicas.first().judgeNodes(next, why -> refusal.accept(needed.or(() -> why)));
     }
 
     private Optional<String> stillNeeded(NodeList next) {
