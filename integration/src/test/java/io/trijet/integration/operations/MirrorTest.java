@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.integration.client.Clients;
+import io.trijet.integration.client.GrpcClients;
 import io.trijet.integration.client.Received;
 import io.trijet.integration.cluster.SharedCluster;
 import io.trijet.integration.cluster.TestCluster;
@@ -16,31 +17,94 @@ import io.trijet.tools.cli.Connections;
 import io.trijet.tools.cli.MirrorCommand;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.wire.ClusterAdmin;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// `trijet mirror` between two running clusters, in both directions.
 final class MirrorTest {
     private static final int FIRST = 300;
 
+    /// Has one broker name, where the shared cluster has three.
+    private static TestCluster elsewhere;
+
     private final String topic = Clients.unique("mirrored");
     private final String group = Clients.unique("reader");
+    private final Clients here = new Clients(SharedCluster.namesrv());
+    private final StringWriter told = new StringWriter();
+    private Clients there;
 
-    private void mirror(String from, String to) {
-        var told = new StringWriter();
-        int code = CommandLineProgram.parserOf(new MirrorCommand())
+    @BeforeAll
+    static void start() throws Exception {
+        elsewhere = TestCluster.start(ClusterMode.SINGLE, 1);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        elsewhere.close();
+    }
+
+    @BeforeEach
+    void connect() {
+        there = new Clients(elsewhere.namesrv());
+    }
+
+    @AfterEach
+    void closeClients() {
+        here.close();
+        there.close();
+    }
+
+    private int exitCodeOfMirror(String from, String to) {
+        return CommandLineProgram.parserOf(new MirrorCommand())
                 .setErr(new PrintWriter(told, true))
                 .execute("--from", from, "--to", to, "--topics", topic, "--groups", group, "--once");
+    }
+
+    private void mirror(String from, String to) {
+        int code = exitCodeOfMirror(from, to);
         assertThat(code).as(told.toString()).isEqualTo(ExitCode.DONE);
+    }
+
+    /// Creates the group, and the topic with one queue in each broker name of the shared cluster.
+    private ClusterAdmin createAtSource() throws Exception {
+        var source = new ClusterAdmin(Connections.parseNameServers(SharedCluster.namesrv()));
+        source.createTopic(topic, 1, Permission.READ_WRITE);
+        source.createGroup(GroupConfig.named(group));
+        Awaitility.await("the topic's route")
+                .atMost(TestCluster.PATIENCE)
+                .ignoreExceptions()
+                .until(() -> source.route(topic).queues().size() == 3);
+        return source;
+    }
+
+    private void sendTo(String brokerName, String body) throws Exception {
+        here.producer().send(new Message(topic, body.getBytes(UTF_8)), new MessageQueue(topic, brokerName, 0));
+    }
+
+    /// What the group gets at the destination. There is one more message, so that a gap shows without waiting.
+    private List<String> restOfGroup() throws Exception {
+        there.producer().send(new Message(topic, "last".getBytes(UTF_8)));
+        return bodies(consume(there, group, 1));
     }
 
     private void send(Clients clients, String prefix, int count) throws Exception {
@@ -74,74 +138,89 @@ final class MirrorTest {
 
     @Test
     void each_message_is_copied_once_and_none_back_and_a_group_goes_on_where_it_was() throws Exception {
-        try (TestCluster elsewhere = TestCluster.start(ClusterMode.SINGLE, 1);
-                Clients here = new Clients(SharedCluster.namesrv());
-                Clients there = new Clients(elsewhere.namesrv())) {
-            send(here, "a", FIRST);
-            assertThat(consume(here, group, FIRST)).hasSize(FIRST);
-            mirror(SharedCluster.namesrv(), elsewhere.namesrv());
-            send(here, "b", 20);
-            send(there, "c", 10);
-            mirror(SharedCluster.namesrv(), elsewhere.namesrv());
-            mirror(elsewhere.namesrv(), SharedCluster.namesrv());
+        send(here, "a", FIRST);
+        assertThat(consume(here, group, FIRST)).hasSize(FIRST);
+        mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+        send(here, "b", 20);
+        send(there, "c", 10);
+        mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+        mirror(elsewhere.namesrv(), SharedCluster.namesrv());
 
-            List<MessageExt> all = consume(there, Clients.unique("all"), FIRST + 30);
-            assertThat(bodies(all))
-                    .containsOnlyOnce(names("a", FIRST))
-                    .containsOnlyOnce(names("b", 20))
-                    .containsOnlyOnce(names("c", 10));
-            assertThat(all).allSatisfy(message -> {
-                assertThat(message.getTags()).isEqualTo("t");
-                assertThat(message.getKeys()).isEqualTo(new String(message.getBody(), UTF_8));
-                assertThat(message.getProperty("colour")).isEqualTo("green");
-            });
-            assertThat(bodies(consume(there, group, 30)))
-                    .containsOnlyOnce(names("b", 20))
-                    .containsOnlyOnce(names("c", 10))
-                    .hasSize(30);
-            assertThat(bodies(consume(here, Clients.unique("all"), FIRST + 30)))
-                    .containsOnlyOnce(names("c", 10))
-                    .hasSize(FIRST + 30);
-        }
+        List<MessageExt> all = consume(there, Clients.unique("all"), FIRST + 30);
+        assertThat(bodies(all))
+                .containsOnlyOnce(names("a", FIRST))
+                .containsOnlyOnce(names("b", 20))
+                .containsOnlyOnce(names("c", 10));
+        assertThat(all).allSatisfy(message -> {
+            assertThat(message.getTags()).isEqualTo("t");
+            assertThat(message.getKeys()).isEqualTo(new String(message.getBody(), UTF_8));
+            assertThat(message.getProperty("colour")).isEqualTo("green");
+        });
+        assertThat(bodies(consume(there, group, 30)))
+                .containsOnlyOnce(names("b", 20))
+                .containsOnlyOnce(names("c", 10))
+                .hasSize(30);
+        assertThat(bodies(consume(here, Clients.unique("all"), FIRST + 30)))
+                .containsOnlyOnce(names("c", 10))
+                .hasSize(FIRST + 30);
     }
 
     @Test
     void where_several_queues_go_into_one_a_group_skips_nothing_of_the_slowest() throws Exception {
-        try (TestCluster elsewhere = TestCluster.start(ClusterMode.SINGLE, 1);
-                Clients here = new Clients(SharedCluster.namesrv());
-                Clients there = new Clients(elsewhere.namesrv())) {
-            var source = new ClusterAdmin(Connections.parseNameServers(SharedCluster.namesrv()));
-            source.createTopic(topic, 1, Permission.READ_WRITE);
-            source.createGroup(GroupConfig.named(group));
-            var producer = here.producer();
-            Awaitility.await()
-                    .atMost(TestCluster.PATIENCE)
-                    .ignoreExceptions()
-                    .until(() -> source.route(topic).queues().size() == 3);
-            for (String name : List.of("broker-a", "broker-b")) {
-                producer.send(new Message(topic, name.getBytes(UTF_8)), new MessageQueue(topic, name, 0));
-                mirror(SharedCluster.namesrv(), elsewhere.namesrv());
-            }
-            source.commit(group, new io.trijet.protocol.body.MessageQueue(topic, "broker-b", 0), 1);
+        var source = createAtSource();
+        for (String name : List.of("broker-a", "broker-b")) {
+            sendTo(name, "of " + name);
             mirror(SharedCluster.namesrv(), elsewhere.namesrv());
-            there.producer().send(new Message(topic, "last".getBytes(UTF_8)));
+        }
+        source.commit(group, new io.trijet.protocol.body.MessageQueue(topic, "broker-b", 0), 1);
 
-            assertThat(bodies(consume(there, group, 1))).containsExactly("broker-a", "broker-b", "last");
+        mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+
+        assertThat(restOfGroup()).containsExactly("of broker-a", "of broker-b", "last");
+    }
+
+    @Test
+    void a_group_that_pops_goes_on_at_the_first_message_that_it_has_not_acknowledged() throws Exception {
+        createAtSource();
+        var sent = List.of("done", "open", "done later");
+        for (String body : sent) sendTo("broker-a", body);
+        try (var clients = new GrpcClients(SharedCluster.grpcEndpoints(), false)) {
+            var consumer = clients.simpleConsumer(group, topic, FilterExpression.SUB_ALL);
+            var got = new ArrayList<MessageView>();
+            Awaitility.await("all to be popped").atMost(TestCluster.PATIENCE).until(() -> {
+                got.addAll(consumer.receive(sent.size(), Duration.ofMinutes(10)));
+                return got.size() == sent.size();
+            });
+            for (var message : got) if (!GrpcClients.body(message).equals("open")) consumer.ack(message);
+        }
+
+        mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+
+        assertThat(restOfGroup()).containsExactly("open", "done later", "last");
+    }
+
+    @Test
+    void a_last_run_fails_if_the_destination_does_not_take_a_groups_progress(@TempDir Path directory) throws Exception {
+        send(here, "a", 8);
+        consume(here, group, 8);
+        try (var full = TestCluster.startIn(
+                directory, ClusterMode.SINGLE, 1, TestCluster.nodeCommand(), "max-consumer-offsets = 1")) {
+            assertThat(exitCodeOfMirror(SharedCluster.namesrv(), full.namesrv()))
+                    .isEqualTo(ExitCode.TRY_AGAIN);
+            assertThat(told.toString())
+                    .contains("the progress of group " + group + " is not copied", "max-consumer-offsets");
         }
     }
 
     @Test
     void another_destination_gets_everything_although_the_mirror_has_the_same_name() throws Exception {
-        try (TestCluster first = TestCluster.start(ClusterMode.SINGLE, 1);
-                TestCluster second = TestCluster.start(ClusterMode.SINGLE, 1);
-                Clients here = new Clients(SharedCluster.namesrv());
-                Clients there = new Clients(second.namesrv())) {
+        try (TestCluster first = TestCluster.start(ClusterMode.SINGLE, 1)) {
             send(here, "a", 40);
             mirror(SharedCluster.namesrv(), first.namesrv());
-            mirror(SharedCluster.namesrv(), second.namesrv());
-            assertThat(bodies(consume(there, group, 40)))
-                    .containsOnlyOnce(names("a", 40))
-                    .hasSize(40);
         }
+        mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+        assertThat(bodies(consume(there, group, 40)))
+                .containsOnlyOnce(names("a", 40))
+                .hasSize(40);
     }
 }
