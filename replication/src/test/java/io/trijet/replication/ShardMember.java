@@ -51,6 +51,8 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
     public final List<Long> restorations = new ArrayList<>();
     final List<String> troubles = new ArrayList<>();
     public final List<IOException> failures = new ArrayList<>();
+    /// The furthest position below which it has told another member that it gave all that is kept besides the log.
+    public long keptSharedBelow;
     /// A checkpoint from a leader becomes the broker's own at once.
     boolean keepsSnapshots;
     String directoryId;
@@ -138,12 +140,13 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
         }
     }
 
-    private static final class KeepsNothing implements KeptExchange.Shard {
+    private final class KeepsNothing implements KeptExchange.Shard {
         @Override
         public void taken(Set<String> topics) {}
 
         @Override
         public boolean isSharedBelow(long position, boolean isCurrent) {
+            keptSharedBelow = Math.max(keptSharedBelow, position);
             return true;
         }
 

@@ -190,11 +190,12 @@ public final class KeptFetch {
         }
     }
 
-    /// One whose own log begins before does not have everything yet, or is a new replica itself.
+    /// One whose own log begins before does not have everything yet, or is a new replica itself. And the log here may
+    /// have begun anew since it was asked, further on.
     private void whole(Wanted now, long end, long nowNanos) throws IOException {
         if (now.isRepair) {
             turn(now, nowNanos);
-        } else if (end >= now.until) {
+        } else if (end >= parts.local().log().startPosition()) {
             logger.info("broker={} kept messages are here up to={}", parts.shard(), end);
             kept.complete();
         } else {

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.recovery;
+
+import static io.trijet.replication.ReplicatedShard.MILLI;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.replication.PromoteOutcome;
+import io.trijet.replication.ReplicatedShard;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.world.LinkQuality;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// A new replica gets its log from the leader, n2, and what is kept besides the log from n0.
+final class KeptFetchTest {
+    static IntStream delaysMillis() {
+        return IntStream.range(0, 20).map(step -> 10 * step);
+    }
+
+    /// Retention overtakes the replica, so that it begins anew twice. With some of the delays the answer to its
+    /// question for the first start comes right after the second.
+    @ParameterizedTest
+    @MethodSource("delaysMillis")
+    void a_replica_is_whole_only_with_what_is_kept_below_its_last_start(int delayMillis) {
+        var cluster = ReplicatedShard.running(1, ReplicationMode.SYNC, 3);
+        assertThat(cluster.promote(2, false)).isInstanceOf(PromoteOutcome.Promoted.class);
+        var giver = cluster.member(0);
+        var replica = cluster.member(1);
+        var leader = cluster.member(2);
+        replica.node.kill();
+        fill(cluster);
+        leader.checkpoint();
+        leader.deleteWhatIsNotNeeded();
+        fill(cluster);
+        cluster.network.quality(leader.id(), replica.id(), LinkQuality.PERFECT.withDelay(20 * MILLI, 0));
+        cluster.network.quality(giver.id(), replica.id(), LinkQuality.PERFECT.withDelay(delayMillis * MILLI, 0));
+        replica.start();
+        cluster.await("it begins anew", () -> !replica.emptyings.isEmpty());
+        leader.checkpoint();
+        leader.deleteWhatIsNotNeeded();
+
+        cluster.await("it is whole", () -> !replica.restorations.isEmpty());
+
+        assertThat(replica.emptyings).hasSize(2);
+        assertThat(Math.max(giver.keptSharedBelow, leader.keptSharedBelow))
+                .isEqualTo(replica.log().startPosition());
+    }
+
+    private static void fill(ReplicatedShard cluster) {
+        for (int i = 0; i < 150; i++) {
+            cluster.member(2).send(1000);
+            cluster.run(MILLI);
+        }
+        cluster.run(300 * MILLI);
+    }
+}
