@@ -238,11 +238,9 @@ public final class BrokerNode implements AutoCloseable {
     /// shards are.
     public void changeNodes(NodeList next, Consumer<Optional<String>> refusal) {
         var needed = stillNeeded(next);
-        // A node that asks for its own removal is cut off before the answer comes.
-        boolean isLeaving = next.gone().contains(config.self());
         if (needed.isPresent()) refusal.accept(needed);
-        else
-            replicas.first().changeNodes(next, why -> refusal.accept(why.filter(_ -> !(isLeaving && nodes.hasLeft()))));
+        // A node that asks for its own removal is cut off before the answer comes.
+        else replicas.first().changeNodes(next, why -> refusal.accept(why.filter(_ -> !nodes.hasLeftBy(next))));
     }
 
     /// Why `changeNodes` would refuse, on the first shard's lane; empty if it would not. Changes nothing.

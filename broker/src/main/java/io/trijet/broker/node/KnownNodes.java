@@ -35,7 +35,8 @@ public final class KnownNodes {
     private final Map<Integer, VotersView> voters = new ConcurrentHashMap<>();
     private volatile Set<NodeId> formedWith = Set.of();
     private volatile Set<NodeId> wanted = Set.of();
-    private volatile boolean hasLeft;
+    /// The one that removed this node, if any did.
+    private volatile Optional<NodeList> leftBy = Optional.empty();
     /// The last one that was written.
     private volatile NodeList stored = NodeList.AS_FORMED;
     /// Why this process can follow the cluster no more; empty if it can.
@@ -104,9 +105,9 @@ public final class KnownNodes {
         return trouble.isEmpty() ? Optional.empty() : Optional.of(trouble);
     }
 
-    /// True once this node has heard that it was removed. It hears nothing more.
-    public boolean hasLeft() {
-        return hasLeft;
+    /// True once this node has heard that this very list removed it. It hears nothing more.
+    public boolean hasLeftBy(NodeList list) {
+        return leftBy.equals(Optional.of(list));
     }
 
     /// True if the next start will know that the cluster has this shard.
@@ -139,7 +140,7 @@ public final class KnownNodes {
     /// The next start refuses, too. Nobody is to hear from this node who belongs to the cluster, nor one that was
     /// removed with it and asks to come again.
     private void leave(NodeList list) {
-        hasLeft = true;
+        leftBy = Optional.of(list);
         remember(list);
         for (var listed : list.nodes())
             if (!listed.node().equals(config.self())) environment.network().dismiss(listed.node());

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.mode.ReplicationFactory;
+import io.trijet.shard.config.NodeList;
+import io.trijet.shard.config.NodeList.Role;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// An operator asks n3, which votes no more, to remove n3. It is cut off as soon as it has left.
+final class OwnRemovalTest {
+    private static final NodeId LEAVING = new NodeId("n3");
+
+    private final TestCluster cluster = new TestCluster(ReplicationMode.RAFT, 4);
+
+    @BeforeEach
+    void n3_votes_no_more() {
+        cluster.opener = ReplicationFactory::open;
+        cluster.start();
+        var members = new LinkedHashMap<NodeId, Address>();
+        for (var node : cluster.nodes)
+            members.put(node.config.self(), node.config.own().broker());
+        var voters = new TreeSet<>(members.keySet());
+        voters.remove(LEAVING);
+        assertThat(answer(ask(0, NodeList.formed(members).after(voters, new TreeMap<>(), Set.of()))))
+                .isEmpty();
+        cluster.pass(Duration.ofSeconds(5));
+    }
+
+    private NodeList withoutN3() {
+        var listed = cluster.node(0).broker().nodeList();
+        return listed.after(listed.with(Role.VOTER), new TreeMap<>(), Set.of(LEAVING));
+    }
+
+    private List<Optional<String>> ask(int node, NodeList next) {
+        var refusals = new ArrayList<Optional<String>>();
+        cluster.node(node).broker().changeNodes(next, refusals::add);
+        return refusals;
+    }
+
+    private Optional<String> answer(List<Optional<String>> refusals) {
+        cluster.until(() -> !refusals.isEmpty());
+        return refusals.getFirst();
+    }
+
+    @Test
+    void it_says_that_its_removal_is_done() {
+        var next = withoutN3();
+
+        assertThat(answer(ask(3, next))).isEmpty();
+
+        assertThat(cluster.node(0).broker().nodeList()).isEqualTo(next);
+    }
+
+    @Test
+    void it_does_not_take_another_change_that_removed_it_for_its_own() {
+        var others = withoutN3();
+        var own = others.withRacks(Map.of(new NodeId("n1"), "elsewhere"));
+        cluster.network.cutOneWay(LEAVING, new NodeId("n0"));
+
+        var asked = ask(3, own);
+        assertThat(answer(ask(0, others))).isEmpty();
+
+        assertThat(answer(asked)).isPresent();
+    }
+}
