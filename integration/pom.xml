@@ -6,6 +6,7 @@
   <parent><groupId>io.trijet</groupId><artifactId>trijet</artifactId><version>${revision}</version></parent>
   <artifactId>integration</artifactId>
   <properties>
+    <trijet.forks>2</trijet.forks>
     <!-- Takes minutes: docs/testing.md says how to run it. -->
     <excludedGroups>alerts,growth,long,takeover</excludedGroups>
   </properties>
@@ -56,7 +57,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Most of their time these tests wait for a cluster: two classes at once, each in a process of its own. -->
-          <forkCount>2</forkCount>
+          <forkCount>${trijet.forks}</forkCount>
         </configuration>
       </plugin>
     </plugins>

@@ -383,6 +383,7 @@ public final class TestCluster implements AutoCloseable {
         processes.close();
         for (NodePlan node : plan.nodes()) PortBlocks.rest(node.namesrv());
         spare.ifPresent(ports -> PortBlocks.rest(ports.lab()));
+        KeptLogs.keep(plan);
         deleteTree(plan.directory());
     }
 
