@@ -179,24 +179,48 @@ final class MirrorTest {
         assertThat(restOfGroup()).containsExactly("of broker-a", "of broker-b", "last");
     }
 
-    @Test
-    void a_group_that_pops_goes_on_at_the_first_message_that_it_has_not_acknowledged() throws Exception {
-        createAtSource();
-        var sent = List.of("done", "open", "done later");
-        for (String body : sent) sendTo("broker-a", body);
-        try (var clients = new GrpcClients(SharedCluster.grpcEndpoints(), false)) {
+    /// Pops so many messages, and acknowledges all but the one that says "open".
+    private void pop(String endpoints, int count) throws Exception {
+        try (var clients = new GrpcClients(endpoints, false)) {
             var consumer = clients.simpleConsumer(group, topic, FilterExpression.SUB_ALL);
             var got = new ArrayList<MessageView>();
             Awaitility.await("all to be popped").atMost(TestCluster.PATIENCE).until(() -> {
-                got.addAll(consumer.receive(sent.size(), Duration.ofMinutes(10)));
-                return got.size() == sent.size();
+                got.addAll(consumer.receive(count, Duration.ofMinutes(10)));
+                return got.size() == count;
             });
             for (var message : got) if (!GrpcClients.body(message).equals("open")) consumer.ack(message);
         }
+    }
+
+    @Test
+    void a_group_that_pops_goes_on_at_the_first_message_that_it_has_not_acknowledged() throws Exception {
+        createAtSource();
+        for (String body : List.of("done", "open", "done later")) sendTo("broker-a", body);
+        pop(SharedCluster.grpcEndpoints(), 3);
 
         mirror(SharedCluster.namesrv(), elsewhere.namesrv());
 
         assertThat(restOfGroup()).containsExactly("open", "done later", "last");
+    }
+
+    @Test
+    void a_group_that_has_popped_at_the_destination_is_not_put_back() throws Exception {
+        var source = createAtSource();
+        var destination = new ClusterAdmin(Connections.parseNameServers(elsewhere.namesrv()));
+        var queue = new io.trijet.protocol.body.MessageQueue(topic, "broker-a", 0);
+        for (String body : List.of("done", "open", "done later")) sendTo("broker-a", body);
+        mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+        pop(elsewhere.plan().grpcEndpoints(), 3);
+        Awaitility.await("the consumer to be gone")
+                .atMost(TestCluster.PATIENCE)
+                .until(() -> destination.members(group).isEmpty());
+        source.commit(group, queue, 1);
+
+        mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+
+        assertThat(destination.consumeStats(group))
+                .hasEntrySatisfying(
+                        queue, progress -> assertThat(progress.pullOffset()).isEqualTo(3));
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.mirror;
 
+import io.trijet.protocol.body.ConsumeStats.Progress;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.tools.exit.ExitCode;
@@ -21,6 +22,8 @@ import java.util.stream.Collectors;
 /// Translates how far consumer groups are, from offsets of the source to those of the copies (`ProgressSearch`).
 /// One thread.
 final class ProgressCopier {
+    private static final Progress NO_PROGRESS = new Progress(0, 0, 0, 0);
+
     private final ClusterAdmin origin;
     private final ClusterAdmin destination;
     private final Ends ends;
@@ -46,7 +49,7 @@ final class ProgressCopier {
         this.groups = groups;
     }
 
-    /// A group that fails does not keep the others back: the first failure is thrown in the end.
+    /// A group that is refused does not keep the others back: the first failure is thrown in the end.
     void copy(List<QueueCopier> copiers) throws Failure, InterruptedException {
         var byTarget = copiers.stream().collect(Collectors.groupingBy(QueueCopier::to));
         var failures = new ArrayList<Failure>();
@@ -55,6 +58,7 @@ final class ProgressCopier {
             try {
                 copy(group, byTarget.values());
             } catch (Failure e) {
+                if (e.code() == ExitCode.UNREACHABLE) throw e;
                 var why = "the progress of group " + group.name() + " is not copied: " + e.getMessage();
                 failures.add(new Failure(e.code(), why, "try again, or leave the group out of --groups", e));
             }
@@ -78,27 +82,31 @@ final class ProgressCopier {
         for (var places : moved) {
             boolean isCopied = places.stream().allMatch(Place::isCopied);
             var target = queue(places.getFirst().copier.to());
-            destination.commit(group.name(), target, translate(places, there.getOrDefault(target, 0L)));
+            var known = there.getOrDefault(target, NO_PROGRESS);
+            long next = translate(places, known.oldestOffset());
+            // A group that pops there goes on behind all that it was given.
+            if (next >= known.pullOffset()) destination.commit(group.name(), target, next);
             if (isCopied) places.forEach(place -> translated.put(place.source(), place.nextOffset));
         }
     }
 
-    private static List<Place> places(List<QueueCopier> copiers, Map<MessageQueue, Long> progress) {
+    /// At the oldest message that is not consumed: a group that pops acknowledges in any order.
+    private static List<Place> places(List<QueueCopier> copiers, Map<MessageQueue, Progress> progress) {
         return copiers.stream()
-                .map(copier -> new Place(copier, progress.getOrDefault(queue(copier.from()), 0L)))
+                .map(copier -> new Place(
+                        copier,
+                        progress.getOrDefault(queue(copier.from()), NO_PROGRESS).oldestOffset()))
                 .toList();
     }
 
-    /// The oldest message that is not consumed, by queue: a group that pops acknowledges in any order. Brokers may
-    /// refuse to tell of a group that they do not know.
-    private static Map<MessageQueue, Long> progress(ClusterAdmin cluster, String group) throws Failure {
-        var offsets = new HashMap<MessageQueue, Long>();
+    /// Brokers may refuse to tell of a group that they do not know.
+    private static Map<MessageQueue, Progress> progress(ClusterAdmin cluster, String group) throws Failure {
         try {
-            cluster.consumeStats(group).forEach((queue, progress) -> offsets.put(queue, progress.oldestOffset()));
+            return cluster.consumeStats(group);
         } catch (Failure e) {
             if (e.code() != ExitCode.NO) throw e;
+            return Map.of();
         }
-        return offsets;
     }
 
     /// Where the group goes on in the one queue that these go into; not before `known`, where it is there.
