@@ -150,11 +150,11 @@ public final class PullHandler implements Feature {
     private void pull(Request.Pull pull, Exchange exchange) {
         boolean isUnknown = memberships.subscriptions(pull.group()).get(pull.topic()) == null;
         // Progress that waited may be older than what was committed meanwhile; the next pull tells it again.
-        if (isUnknown && peers.areMissing()) peers.whenKnown(exchange, () -> judge(pull, exchange, false));
-        else judge(pull, exchange, PullSysFlag.has(pull.sysFlag(), PullSysFlag.COMMIT_OFFSET));
+        if (isUnknown && peers.areMissing()) peers.whenKnown(exchange, () -> judge(pull.withoutProgress(), exchange));
+        else judge(pull, exchange);
     }
 
-    private void judge(Request.Pull pull, Exchange exchange, boolean commits) {
+    private void judge(Request.Pull pull, Exchange exchange) {
         var known = known(pull);
         switch (PullAdmission.judge(pull, known)) {
             case PullAdmission.Refused(int code, var why) -> {
@@ -169,7 +169,7 @@ public final class PullHandler implements Feature {
                         access.table(),
                         deadline(pull, exchange),
                         queues.isLeading());
-                if (commits) commit(pulling);
+                commit(pulling);
                 serve(pulling, true);
             }
         }
@@ -202,8 +202,8 @@ public final class PullHandler implements Feature {
 
     private void commit(PendingPull pulling) {
         var pull = pulling.pull;
-        boolean counts = groups.exists(pull.group()) && pull.commitOffset() >= 0;
-        if (counts) offsets.commit(pull.group(), pulling.queue, pull.commitOffset());
+        boolean commits = PullSysFlag.has(pull.sysFlag(), PullSysFlag.COMMIT_OFFSET) && pull.commitOffset() >= 0;
+        if (commits && groups.exists(pull.group())) offsets.commit(pull.group(), pulling.queue, pull.commitOffset());
     }
 
     private long deadline(Request.Pull pull, Exchange exchange) {
