@@ -383,8 +383,11 @@ public final class TestCluster implements AutoCloseable {
         processes.close();
         for (NodePlan node : plan.nodes()) PortBlocks.rest(node.namesrv());
         spare.ifPresent(ports -> PortBlocks.rest(ports.lab()));
-        KeptLogs.keep(plan);
-        deleteTree(plan.directory());
+        try {
+            KeptLogs.keep(plan);
+        } finally {
+            deleteTree(plan.directory());
+        }
     }
 
     static void deleteTree(Path root) throws IOException {
