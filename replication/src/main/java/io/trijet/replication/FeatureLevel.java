@@ -36,7 +36,10 @@ public final class FeatureLevel {
     /// Settings that change while the cluster runs.
     public static final int SETTINGS = 3;
 
-    public static final int NEWEST = POP;
+    /// Whatever deletes or moves messages is decided once for the cluster, about what the cluster owns.
+    public static final int OWNERSHIP = 4;
+
+    public static final int NEWEST = OWNERSHIP;
 
     private static final String FILE = "LEVEL";
 
