@@ -15,6 +15,7 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.server.grpc.BrokerCalls.Question;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// Calls of consumers about messages that they got: done, later, or never again. Any thread.
@@ -30,37 +31,25 @@ final class Consuming {
     }
 
     void acknowledge(AckMessageRequest request, Caller caller, Consumer<AckMessageResponse> reply) {
-        acknowledgeFrom(request, 0, caller, AckMessageResponse.newBuilder(), reply);
-    }
-
-    private void acknowledgeFrom(
-            AckMessageRequest request,
-            int index,
-            Caller caller,
-            AckMessageResponse.Builder response,
-            Consumer<AckMessageResponse> reply) {
-        if (index == request.getEntriesCount()) {
-            var codes = response.getEntriesList().stream()
-                    .map(entry -> entry.getStatus().getCode())
-                    .distinct()
-                    .count();
-            response.setStatus(
-                    codes == 0
-                            ? Replies.OK
-                            : codes == 1
-                                    ? response.getEntries(0).getStatus()
-                                    : Replies.status(Code.MULTIPLE_RESULTS, "the entries tell"));
-            reply.accept(response.build());
+        var fault = Entries.fault(request.getEntriesCount());
+        if (fault.isPresent()) {
+            reply.accept(AckMessageResponse.newBuilder().setStatus(fault.get()).build());
             return;
         }
-        var entry = request.getEntries(index);
-        acknowledge(request, entry, caller, status -> {
+        Entries.<AckMessageEntry, Status>process(
+                request.getEntriesList(),
+                (entry, result) -> acknowledge(request, entry, caller, result),
+                statuses -> reply.accept(acknowledged(request.getEntriesList(), statuses)));
+    }
+
+    private static AckMessageResponse acknowledged(List<AckMessageEntry> entries, List<Status> statuses) {
+        var response = AckMessageResponse.newBuilder().setStatus(Entries.summary(statuses));
+        for (int i = 0; i < entries.size(); i++)
             response.addEntries(AckMessageResultEntry.newBuilder()
-                    .setMessageId(entry.getMessageId())
-                    .setReceiptHandle(entry.getReceiptHandle())
-                    .setStatus(status));
-            acknowledgeFrom(request, index + 1, caller, response, reply);
-        });
+                    .setMessageId(entries.get(i).getMessageId())
+                    .setReceiptHandle(entries.get(i).getReceiptHandle())
+                    .setStatus(statuses.get(i)));
+        return response.build();
     }
 
     private void acknowledge(AckMessageRequest request, AckMessageEntry entry, Caller caller, Consumer<Status> reply) {

@@ -21,6 +21,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Messages as gRPC clients send and get them, and as the log has them. Pure.
@@ -124,7 +125,8 @@ final class Messages {
         properties.get("TRACE_CONTEXT").ifPresent(system::setTraceContext);
         properties
                 .get(PropertyNames.TIMER_DELIVER_MILLIS)
-                .ifPresent(millis -> system.setDeliveryTimestamp(time(Long.parseLong(millis))));
+                .flatMap(Messages::timeIn)
+                .ifPresent(system::setDeliveryTimestamp);
         properties
                 .get(PropertyNames.DEAD_LETTER_ORIGIN_TOPIC)
                 .ifPresent(origin -> system.setDeadLetterQueue(DeadLetterQueue.newBuilder()
@@ -154,6 +156,15 @@ final class Messages {
 
     private static Timestamp time(long millis) {
         return Times.point(millis);
+    }
+
+    /// A remoting producer may store any text in a property.
+    private static Optional<Timestamp> timeIn(String millis) {
+        try {
+            return Optional.of(time(Long.parseLong(millis)));
+        } catch (NumberFormatException _) {
+            return Optional.empty();
+        }
     }
 
     static ByteString bytes(MemorySegment segment) {

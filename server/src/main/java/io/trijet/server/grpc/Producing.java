@@ -51,37 +51,25 @@ final class Producing {
 
     /// One after the other: clients send one in each call.
     void send(SendMessageRequest request, Caller caller, Consumer<SendMessageResponse> reply) {
-        if (request.getMessagesCount() == 0) {
-            reply.accept(SendMessageResponse.newBuilder()
-                    .setStatus(Replies.status(Code.MESSAGE_CORRUPTED, "no message to send"))
-                    .build());
+        var fault = request.getMessagesCount() == 0
+                ? Optional.of(Replies.status(Code.MESSAGE_CORRUPTED, "no message to send"))
+                : Entries.fault(request.getMessagesCount());
+        if (fault.isPresent()) {
+            reply.accept(SendMessageResponse.newBuilder().setStatus(fault.get()).build());
             return;
         }
-        sendFrom(request, 0, caller, SendMessageResponse.newBuilder(), reply);
+        Entries.<Message, SendResultEntry>process(
+                request.getMessagesList(),
+                (message, result) -> send(message, caller, result),
+                entries -> reply.accept(sent(entries)));
     }
 
-    private void sendFrom(
-            SendMessageRequest request,
-            int index,
-            Caller caller,
-            SendMessageResponse.Builder response,
-            Consumer<SendMessageResponse> reply) {
-        if (index == request.getMessagesCount()) {
-            var codes = response.getEntriesList().stream()
-                    .map(entry -> entry.getStatus().getCode())
-                    .distinct()
-                    .toList();
-            response.setStatus(
-                    codes.size() == 1
-                            ? response.getEntries(0).getStatus()
-                            : Replies.status(Code.MULTIPLE_RESULTS, "the entries tell"));
-            reply.accept(response.build());
-            return;
-        }
-        send(request.getMessages(index), caller, entry -> {
-            response.addEntries(entry);
-            sendFrom(request, index + 1, caller, response, reply);
-        });
+    private static SendMessageResponse sent(List<SendResultEntry> entries) {
+        return SendMessageResponse.newBuilder()
+                .setStatus(Entries.summary(
+                        entries.stream().map(SendResultEntry::getStatus).toList()))
+                .addAllEntries(entries)
+                .build();
     }
 
     private void send(Message message, Caller caller, Consumer<SendResultEntry> reply) {

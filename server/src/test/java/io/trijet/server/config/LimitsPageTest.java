@@ -4,6 +4,7 @@ package io.trijet.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.protocol.Limits;
+import io.trijet.server.grpc.Entries;
 import io.trijet.server.real.MemberLimits;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
@@ -76,6 +77,7 @@ class LimitsPageTest {
         known.put("nodes", Integer.toString(NodeConfig.MAX_MEMBERS));
         known.put("voters", Integer.toString(NodeConfig.MAX_FORMED));
         known.put("broker-names", Integer.toString(NodeConfig.MAX_SHARDS));
+        known.put("call-entries", Integer.toString(Entries.MAX_COUNT));
         return known;
     }
 

@@ -19,6 +19,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,13 @@ final class MessagesTest {
 
     private static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void a_delivery_time_that_is_no_number_is_left_out() {
+        var properties = MessageProperties.of(Map.of(PropertyNames.TIMER_DELIVER_MILLIS, "soon"));
+        var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new PlainBodies());
+        assertThat(message.getSystemProperties().hasDeliveryTimestamp()).isFalse();
     }
 
     @Test
