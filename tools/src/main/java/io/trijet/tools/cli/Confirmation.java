@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.Option;
+
+/// The question that a command asks before it deletes or reorders messages: a mixin that adds `--yes`.
+///
+/// The warnings are always printed. Only a terminal is asked, so scripts keep working.
+final class Confirmation {
+    private static final Set<String> YES = Set.of("y", "yes");
+
+    @Option(names = "--yes", description = "do not ask before messages are deleted or reordered")
+    private boolean isGiven;
+
+    /// Shows a prompt and returns the line that was typed. Empty without a terminal.
+    private final Optional<UnaryOperator<String>> terminal;
+
+    Confirmation() {
+        this(Output.isTerminal() ? Optional.of(Confirmation::readLine) : Optional.empty());
+    }
+
+    Confirmation(Optional<UnaryOperator<String>> terminal) {
+        this.terminal = terminal;
+    }
+
+    private static String readLine(String prompt) {
+        return Optional.ofNullable(System.console())
+                .map(console -> console.readLine("%s", prompt))
+                .orElse("");
+    }
+
+    /// Prints the warnings, and returns if the command may continue. Without warnings there is nothing to ask.
+    void ask(List<String> warnings, Consumer<String> print) throws Failure {
+        warnings.forEach(warning -> print.accept("warning: " + warning));
+        if (warnings.isEmpty() || isGiven || terminal.isEmpty()) return;
+        var answer = terminal.get().apply("Continue? [y/N] ");
+        if (!YES.contains(answer.strip().toLowerCase(Locale.ROOT)))
+            throw new Failure(ExitCode.REFUSED, "nothing was changed", "--yes skips the question");
+    }
+
+    /// Whether a person has passed `--yes` or can be asked: for steps that a script must not take by default.
+    boolean isAvailable() {
+        return isGiven || terminal.isPresent();
+    }
+}
