@@ -32,8 +32,6 @@ public final class NewShards implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(NewShards.class);
     private static final long CONSUMERS_FIRST_NANOS = Duration.ofSeconds(60).toNanos();
 
-    private static final String MESSAGE_TYPE = "message.type";
-
     private final ShardContext context;
     private final ClusterMembers members;
     private final FailureDetector detector;
@@ -107,9 +105,11 @@ public final class NewShards implements Feature {
     private void furnish(List<String> coming) {
         var shards = context.config().shards();
         var catalog = machine.state().catalog();
-        for (var topic : List.copyOf(catalog.topics()))
-            with(coming, catalog.topicOnEach(shards, topic.name()), !isOrdered(topic))
+        for (var topic : List.copyOf(catalog.topics())) {
+            var onEach = catalog.topicOnEach(shards, topic.name());
+            with(coming, onEach, !TopicConfig.isAnyFifo(onEach.values()))
                     .ifPresent(changed -> propose(new StateChange.TopicsPut(List.of(changed))));
+        }
         for (var group : List.copyOf(catalog.groups()))
             with(coming, catalog.groupOnEach(shards, group.name()), true)
                     .ifPresent(changed -> propose(new StateChange.GroupsPut(List.of(changed))));
@@ -128,10 +128,6 @@ public final class NewShards implements Feature {
         if (mayBe && isEverywhere)
             for (var shard : coming) next.put(shard, next.firstEntry().getValue());
         return next.keySet().equals(each.keySet()) ? Optional.empty() : PerBroker.join(shards, next);
-    }
-
-    private static boolean isOrdered(TopicConfig topic) {
-        return topic.ordered() || "FIFO".equals(topic.attributes().get(MESSAGE_TYPE));
     }
 
     private void change(NodeList next) {

@@ -67,7 +67,7 @@ final class ClusterFeatures {
                         services.node().requests().router()),
                 deletions,
                 new TopicAdministration(
-                        config, state.catalog(), state.topics(), state.changes(), deletions, cluster.level()),
+                        config, state.machine(), state.topics(), state.changes(), deletions, cluster.level()),
                 nameServer(services),
                 new ForeignRegistration(
                         context, state.machine(), services.node().routes().foreign()),

@@ -63,7 +63,7 @@ final class BrokerRoutes {
             Optional<String> order) {
         var queues = new ArrayList<QueueCounts>();
         onEach.forEach((broker, topic) -> {
-            if (!config.added().isComing(config.shardNumber(broker))) queues.add(queues(broker, topic));
+            if (!config.added().isComing(config.shardNumber(broker))) queues.add(QueueCounts.of(broker, topic));
         });
         queues.addAll(elsewhere);
         var readable = config.nodes().list().shards(AddedShard.Stage.READABLE);
@@ -75,8 +75,17 @@ final class BrokerRoutes {
         return new TopicRoute(brokers, queues, order.filter(conf -> OrderedQueues.fits(conf, queues)));
     }
 
-    private static QueueCounts queues(String broker, TopicConfig topic) {
-        return new QueueCounts(broker, topic.readQueues(), topic.writeQueues(), topic.permission(), topic.sysFlag());
+    /// The same for a FIFO topic with the queues `own`. Producers keep all of them while a broker name has no leader.
+    TopicRoute ofFifo(List<QueueCounts> own, List<QueueCounts> elsewhere, Set<String> closed, Optional<String> order) {
+        var queues = new ArrayList<>(own);
+        for (var counts : elsewhere)
+            queues.add(closed.contains(counts.brokerName()) ? counts.without(Permission.WRITE) : counts);
+        var brokers = new ArrayList<>(
+                brokers(own.stream().map(QueueCounts::brokerName).toList()));
+        brokers.addAll(foreign.addresses(elsewhere));
+        var ordered = order.filter(conf -> OrderedQueues.fits(conf, queues))
+                .or(() -> OrderedQueues.whileLeaderless(queues, brokers));
+        return new TopicRoute(brokers, queues, ordered);
     }
 
     /// When all that can be known of every shard's leader is known. Empty: now.

@@ -13,10 +13,13 @@ import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.topic.ClusterTopics;
+import io.trijet.shard.topic.FifoQueues;
+import java.util.List;
 import java.util.Set;
 
 /// Broker names whose routes have no write permission, so that producers use the others (205, 327). The broker
-/// itself goes on taking what comes. Brokers of other clusters that are registered here count, too.
+/// itself goes on taking what comes. Brokers of other clusters that are registered here count, too. Keys of FIFO
+/// topics leave a closed broker name, and return when it is opened.
 ///
 /// Owned by the first shard's lane. Kept as key values, so that it holds on every node until it is taken back:
 /// in RocketMQ each name server has it in its memory.
@@ -74,7 +77,7 @@ final class ClosedBrokers {
         boolean isKnown = isOwn || foreign.names().contains(broker) || names().contains(broker);
         int count = isOwn ? topics.of(broker).all().size() : foreign.topicCount(broker);
         var answer = Response.ok(Fields.of(countName, Integer.toString(count)));
-        if (isKnown) changes.make(change, exchange, answer);
+        if (isKnown) changes.make(new FifoQueues(config, machine.state()).guarded(List.of(change)), exchange, answer);
         else exchange.answer(answer);
     }
 }

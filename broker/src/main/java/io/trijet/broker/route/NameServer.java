@@ -12,6 +12,7 @@ import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.QueueCounts;
+import io.trijet.protocol.body.QueueSet;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
@@ -26,12 +27,14 @@ import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.topic.ClusterTopics;
+import io.trijet.shard.topic.FifoQueues;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -42,6 +45,9 @@ public final class NameServer implements Feature {
     /// Of a namespace, and of a key.
     static final int MAX_KEY_CHARS = 255;
     static final int MAX_VALUE_CHARS = 4096;
+    /// Namespaces of key values that clients cannot write to, and what does.
+    private static final Map<String, String> RESERVED_NAMESPACES = Map.of(
+            ClosedBrokers.NAMESPACE, "wipeWritePerm and addWritePerm", FifoQueues.NAMESPACE, "the cluster itself");
 
     /// Leaders of all broker names, as this node knows them and as others say, and their addresses for clients.
     /// Requests wait in `parked` until these are known. `foreign` are other clusters' brokers, which stand in the
@@ -114,8 +120,13 @@ public final class NameServer implements Feature {
         }
         var ordered = machine.state().keyValues(Names.ORDERED_TOPICS_NAMESPACE);
         var order = Optional.ofNullable(ordered.get(request.topic()));
-        exchange.answer(
-                Response.ok(routes.of(onEach, elsewhere, closed.names(), order).encode()));
+        var fifo = new FifoQueues(context.config(), machine.state());
+        var route = TopicConfig.isAnyFifo(onEach.values())
+                ? routes.ofFifo(fifo.queues(request.topic()), elsewhere, closed.names(), order)
+                : routes.of(onEach, elsewhere, closed.names(), order);
+        var original = request.ownBrokers() ? fifo.original(request.topic()) : Optional.<QueueSet>empty();
+        var fields = original.map(set -> Fields.of(QueueSet.ORIGINAL_FIELD, set.toString()));
+        exchange.answer(new Response(ResponseCode.SUCCESS, null, fields.orElse(Fields.NONE), route.encode()));
     }
 
     /// True while this node does not know all brokers: a client keeps the route that it has, and asks another name
@@ -173,7 +184,7 @@ public final class NameServer implements Feature {
         var now = machine.state();
         boolean isNew = !now.keyValues(request.namespace()).containsKey(request.key());
         int most = context.config().limits().count(Limit.MAX_KEY_VALUES);
-        if (isNew && now.keyValueCount() >= most) {
+        if (isNew && now.keyValueCount() - now.keyValues(FifoQueues.NAMESPACE).size() >= most) {
             exchange.refuse(ResponseCode.SYSTEM_ERROR, "there are " + most + " key values already: max-key-values");
             return;
         }
@@ -183,12 +194,10 @@ public final class NameServer implements Feature {
 
     /// True if only the name server itself writes there: then the exchange is answered.
     private static boolean isReserved(String namespace, Exchange exchange) {
-        boolean isReserved = namespace.equals(ClosedBrokers.NAMESPACE);
-        if (isReserved)
-            exchange.refuse(
-                    ResponseCode.NO_PERMISSION,
-                    "namespace " + namespace + " is changed by wipeWritePerm and addWritePerm only");
-        return isReserved;
+        var owner = RESERVED_NAMESPACES.get(namespace);
+        if (owner != null)
+            exchange.refuse(ResponseCode.NO_PERMISSION, "namespace " + namespace + " is changed by " + owner + " only");
+        return owner != null;
     }
 
     private void getKeyValue(CatalogRequest.GetKeyValue request, Exchange exchange) {

@@ -170,7 +170,7 @@ public final class SendHandler implements Feature {
                 group == null || isToNobody ? null : groups.find(group),
                 group == null ? null : topics.find(Names.deadLetterTopic(group)),
                 group != null && !arrival.isSentBack() && isConsumedInOrder.test(group),
-                settings.creation().topics(),
+                topic == null && settings.creation().topics() && maker.mayCreate(send.topic()),
                 topics.createdCount() < settings.limits().count(Limit.MAX_TOPICS),
                 settings.limits().count(Limit.MAX_QUEUES_PER_TOPIC),
                 limits,

@@ -21,25 +21,24 @@ import io.trijet.shard.state.BrokerScope;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.PerBroker;
 import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.shard.topic.ClusterTopics;
+import io.trijet.shard.topic.FifoQueues;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Creates, deletes and describes topics (17, 18, 215, 351, 21), each on the broker name that was asked.
 ///
 /// Owned by the first shard's lane.
 public final class TopicAdministration implements Feature {
     private final NodeConfig config;
-    private final Supplier<? extends Catalog> catalog;
+    private final StateMachine machine;
     private final StateProposals changes;
     private final BrokerTopics topics;
     private final ClusterTopics cluster;
@@ -49,18 +48,26 @@ public final class TopicAdministration implements Feature {
 
     public TopicAdministration(
             NodeConfig config,
-            Supplier<? extends Catalog> catalog,
+            StateMachine machine,
             BrokerTopics topics,
             StateProposals changes,
             CatalogDeletions deletions,
             FeatureLevel level) {
         this.config = config;
         this.level = level;
-        this.catalog = catalog;
+        this.machine = machine;
         this.topics = topics;
         this.changes = changes;
         this.deletions = deletions;
-        cluster = new ClusterTopics(config, catalog);
+        cluster = new ClusterTopics(config, this::catalog);
+    }
+
+    private Catalog catalog() {
+        return machine.state().catalog();
+    }
+
+    private FifoQueues fifo() {
+        return new FifoQueues(config, machine.state());
     }
 
     @Override
@@ -99,23 +106,33 @@ public final class TopicAdministration implements Feature {
         else putWhereMissing(topic, exchange);
     }
 
-    /// For a send that found no topic: each broker name that has it keeps it as it is.
+    /// For a send that found no topic: each broker name that has it keeps it as it is. A FIFO topic never gets
+    /// more queues this way.
     private void putWhereMissing(TopicConfig topic, Exchange exchange) {
         var without = new ArrayList<>(config.added().open());
         without.removeAll(cluster.onEach(topic.name()).keySet());
         if (without.isEmpty()) exchange.answer(Response.ok());
+        else if (fifo().isFifo(topic.name()))
+            exchange.refuse(
+                    ResponseCode.TOPIC_NOT_EXIST,
+                    "FIFO topic " + topic.name() + " has no queues on " + String.join(", ", without)
+                            + ", and only an operator adds some");
         else put(List.of(topic), new BrokerScope(without, false), exchange);
     }
 
-    /// What the request says of attributes is a change of those that the topic has.
+    /// What the request says of attributes is a change of those that the topic has: on a broker name that lacks the
+    /// topic, of those that it has elsewhere. A request without a broker name leaves a FIFO topic where it is.
     private void put(List<TopicConfig> wanted, BrokerScope scope, Exchange exchange) {
         var changed = new ArrayList<TopicConfig>();
         int created = topics.createdCount();
         for (var topic : wanted) {
-            var each = catalog.get().topicOnEach(config.added().open(), topic.name());
+            var each = catalog().topicOnEach(config.added().open(), topic.name());
             if (each.isEmpty()) created++;
-            for (var broker : scope.names()) {
-                var before = attributes(each.get(broker));
+            var inherited = TopicRules.inheritedAttributes(each);
+            boolean staysPut = scope.isAll() && TopicConfig.isAnyFifo(each.values());
+            for (var broker : staysPut ? List.copyOf(each.keySet()) : scope.names()) {
+                var known = each.get(broker);
+                var before = known == null ? inherited : known.attributes();
                 var after = topic.withAttributes(Attributes.changed(before, topic.attributes()));
                 var fault = fault(after, before);
                 if (fault.isPresent()) {
@@ -124,18 +141,22 @@ public final class TopicAdministration implements Feature {
                 }
                 each.put(broker, after);
             }
-            changed.add(PerBroker.join(config.added().open(), each).orElseThrow());
+            changed.add(joined(each));
         }
         int most = config.limits().count(Limit.MAX_TOPICS);
         if (created > most) {
             exchange.refuse(ResponseCode.SYSTEM_ERROR, "there would be " + created + " topics; max-topics is " + most);
             return;
         }
-        changes.make(new StateChange.TopicsPut(changed), exchange, Response.ok());
+        changes.make(fifo().guarded(List.of(new StateChange.TopicsPut(changed))), exchange, Response.ok());
     }
 
-    private static SortedMap<String, String> attributes(@Nullable TopicConfig topic) {
-        return topic == null ? Collections.emptySortedMap() : topic.attributes();
+    /// A config that all open broker names share also holds for one that is being added. That of a FIFO topic must not.
+    private TopicConfig joined(SortedMap<String, TopicConfig> each) {
+        var brokers = TopicConfig.isAnyFifo(each.values())
+                ? config.shards()
+                : config.added().open();
+        return PerBroker.join(brokers, each).orElseThrow();
     }
 
     private Optional<String> fault(TopicConfig topic, SortedMap<String, String> attributesBefore) {
@@ -161,7 +182,7 @@ public final class TopicAdministration implements Feature {
             exchange.refuse(ResponseCode.INVALID_PARAMETER, "topic " + request.topic() + " is one of the broker's own");
             return;
         }
-        changes.make(deletions.ofTopic(request.topic(), scope), exchange, Response.ok());
+        changes.make(fifo().guarded(deletions.ofTopic(request.topic(), scope)), exchange, Response.ok());
     }
 
     private void describe(CatalogRequest.DescribeTopic request, Exchange exchange) {
@@ -177,7 +198,7 @@ public final class TopicAdministration implements Feature {
 
     private void describeAll(CatalogRequest.AllTopicConfigs request, Exchange exchange) {
         var scope = scope(exchange);
-        var page = pages.page(scope, catalog.get(), () -> cluster.all(scope), request.firstIndex(), request.pageSize());
+        var page = pages.page(scope, catalog(), () -> cluster.all(scope), request.firstIndex(), request.pageSize());
         var body = new TopicConfigs(page.entries(), new DataVersion(topics.version(), 0, 0)).encode();
         var fields = Fields.builder().add("totalTopicNum", page.total()).build();
         exchange.answer(new Response(ResponseCode.SUCCESS, null, fields, body));

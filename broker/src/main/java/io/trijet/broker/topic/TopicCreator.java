@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /// Creates missing topics for messages of this shard. Topics are in the first shard's log, so its leader
@@ -69,15 +70,25 @@ public final class TopicCreator {
         return context.isFirst();
     }
 
+    /// False for a FIFO topic that other broker names have: more queues would move its keys.
+    public boolean mayCreate(String topic) {
+        return !TopicConfig.isAnyFifo(onEach(topic).values());
+    }
+
+    private SortedMap<String, TopicConfig> onEach(String topic) {
+        return parts.catalog.get().topicOnEach(context.config().shards(), topic);
+    }
+
     /// Where topics are made in the shard's own log: makes this one.
     public void makeHere(TopicConfig topic) {
         parts.machine.propose(change(topic), AppendListener.NOBODY);
     }
 
-    /// The change that makes it on each broker name that lacks it.
+    /// The change that makes it on each broker name that lacks it, with the attributes that it has elsewhere.
     StateChange.TopicsPut change(TopicConfig topic) {
+        var inheriting = topic.withAttributes(TopicRules.inheritedAttributes(onEach(topic.name())));
         return new StateChange.TopicsPut(
-                List.of(parts.catalog.get().everywhere(context.config().shards(), topic)));
+                List.of(parts.catalog.get().everywhere(context.config().shards(), inheriting)));
     }
 
     /// Runs `then` once the topic can be used, or ends the exchange. `bytes` is what waits with it.

@@ -5,6 +5,7 @@ import io.trijet.protocol.Limits;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,6 +30,13 @@ final class TopicRules {
     private static Optional<String> queueFault(String what, int count, int maxQueues) {
         if (count >= 1 && count <= maxQueues) return Optional.empty();
         return Optional.of("a topic has 1 to " + maxQueues + " queues to " + what + ", asked for " + count);
+    }
+
+    /// The attributes that a topic brings to another broker name: those on the first one that has it.
+    static SortedMap<String, String> inheritedAttributes(SortedMap<String, TopicConfig> onEach) {
+        return onEach.isEmpty()
+                ? Collections.emptySortedMap()
+                : onEach.firstEntry().getValue().attributes();
     }
 
     /// A change of attributes written `+name=value,-name`, by names with their signs; empty if it is not written so.

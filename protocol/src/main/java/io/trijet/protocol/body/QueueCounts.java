@@ -7,6 +7,11 @@ import io.trijet.protocol.json.JsonValue;
 /// Numbers of read and write queues of a topic on one broker name (RocketMQ: `QueueData`).
 public record QueueCounts(String brokerName, int readQueues, int writeQueues, int permission, int topicSysFlag)
         implements JsonBody {
+    public static QueueCounts of(String brokerName, TopicConfig topic) {
+        return new QueueCounts(
+                brokerName, topic.readQueues(), topic.writeQueues(), topic.permission(), topic.sysFlag());
+    }
+
     /// With one permission less.
     public QueueCounts without(int right) {
         return new QueueCounts(brokerName, readQueues, writeQueues, permission & ~right, topicSysFlag);

@@ -3,6 +3,7 @@ package io.trijet.protocol.body;
 
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +25,16 @@ public record TopicConfig(
     /// Readable and writable, without flags and attributes.
     public static TopicConfig of(String name, int queues, int permission) {
         return new TopicConfig(name, queues, queues, permission, 0, false, Collections.emptySortedMap());
+    }
+
+    /// Whether the order of its messages matters: it has the type FIFO, or is an ordered topic.
+    public boolean isFifo() {
+        return ordered || "FIFO".equals(attributes.get("message.type"));
+    }
+
+    /// Whether a topic with these settings on its broker names is a FIFO topic.
+    public static boolean isAnyFifo(Collection<TopicConfig> onEach) {
+        return onEach.stream().anyMatch(TopicConfig::isFifo);
     }
 
     @Override

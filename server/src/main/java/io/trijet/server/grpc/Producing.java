@@ -13,15 +13,14 @@ import io.trijet.grpc.wire.SendResultEntry;
 import io.trijet.grpc.wire.TransactionResolution;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
-import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.protocol.body.QueueCounts;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.name.Names;
 import io.trijet.server.grpc.BrokerCalls.Question;
+import io.trijet.shard.topic.KeyPlacement;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -85,7 +84,7 @@ final class Producing {
             return;
         }
         routes.queuesOf(topic, caller, found -> {
-            var place = place(message, found.queues());
+            var place = place(message, found.placement());
             if (place.isEmpty()) {
                 var status = found.queues().isEmpty()
                         ? found.status()
@@ -105,23 +104,16 @@ final class Producing {
     }
 
     /// Messages of one message group always go to the same queue; the others to each broker name in turn.
-    private Optional<Place> place(Message message, List<QueueCounts> queues) {
-        var open = queues.stream()
-                .filter(each -> Permission.isWritable(each.permission()) && each.writeQueues() > 0)
-                .toList();
+    private Optional<Place> place(Message message, KeyPlacement placement) {
+        var open = placement.current().ranges();
         if (open.isEmpty()) return Optional.empty();
         var system = message.getSystemProperties();
         if (!system.hasMessageGroup()) {
             var next = open.get(Math.floorMod(turn.getAndIncrement(), open.size()));
-            return Optional.of(new Place(next.brokerName(), ANY_QUEUE));
+            return Optional.of(new Place(next.broker(), ANY_QUEUE));
         }
-        int all = open.stream().mapToInt(QueueCounts::writeQueues).sum();
-        int index = Math.floorMod(system.getMessageGroup().hashCode(), all);
-        for (var each : open) {
-            if (index < each.writeQueues()) return Optional.of(new Place(each.brokerName(), index));
-            index -= each.writeQueues();
-        }
-        throw new AssertionError("queue " + index + " of " + all);
+        var slot = placement.place(system.getMessageGroup());
+        return Optional.of(new Place(slot.broker(), slot.queueId()));
     }
 
     /// The short form of a send (RocketMQ: `SendMessageRequestHeaderV2`).

@@ -22,6 +22,7 @@ import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.name.Names;
 import io.trijet.server.grpc.BrokerCalls.Question;
+import io.trijet.shard.topic.KeyPlacement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,10 +39,14 @@ final class Routes {
     private static final long FRESH_NANOS = 2_000_000_000L;
     private static final int MOST_KEPT = 10_000;
 
-    private record Known(List<QueueCounts> queues, long untilNanos) {}
+    private record Known(Found found, long untilNanos) {}
 
     /// A topic's queues on each broker name; none if there is no such topic, or if nobody tells, as the status says.
-    record Found(Status status, List<QueueCounts> queues) {}
+    record Found(Status status, List<QueueCounts> queues, KeyPlacement placement) {
+        static Found nothing(Status status) {
+            return new Found(status, List.of(), KeyPlacement.NOWHERE);
+        }
+    }
 
     private final BrokerCalls broker;
     private final TopicTypes types;
@@ -72,7 +77,7 @@ final class Routes {
             var response = QueryRouteResponse.newBuilder().setStatus(Replies.of(answer));
             if (isFound(answer)) {
                 var endpoints = endpoints(caller, request.getEndpoints());
-                for (var counts : remember(topic, answer.get())) addQueues(response, topic, counts, endpoints);
+                for (var counts : remember(topic, answer.get()).queues) addQueues(response, topic, counts, endpoints);
             }
             reply.accept(response.build());
         });
@@ -80,17 +85,13 @@ final class Routes {
 
     void queuesOf(String topic, Caller caller, Consumer<Found> whenFound) {
         var fresh = known.get(topic);
-        if (fresh != null && fresh.untilNanos - nanos.getAsLong() > 0)
-            whenFound.accept(new Found(Replies.OK, fresh.queues));
+        if (fresh != null && fresh.untilNanos - nanos.getAsLong() > 0) whenFound.accept(fresh.found);
         else
-            ask(topic, caller, answer -> {
-                var queues = isFound(answer) ? remember(topic, answer.get()) : List.<QueueCounts>of();
-                boolean isEmpty = isFound(answer) && queues.isEmpty();
-                var status = isEmpty
-                        ? Replies.status(Code.TOPIC_NOT_FOUND, "topic " + topic + " has no queues")
-                        : Replies.of(answer);
-                whenFound.accept(new Found(status, queues));
-            });
+            ask(
+                    topic,
+                    caller,
+                    answer -> whenFound.accept(
+                            isFound(answer) ? remember(topic, answer.get()) : Found.nothing(Replies.of(answer))));
     }
 
     private void ask(String topic, Caller caller, Consumer<Optional<Frame>> whenKnown) {
@@ -103,11 +104,14 @@ final class Routes {
         return answer.isPresent() && answer.get().code() == ResponseCode.SUCCESS;
     }
 
-    private List<QueueCounts> remember(String topic, Frame answer) {
+    private Found remember(String topic, Frame answer) {
         var queues = TopicRoute.fromJson(Json.read(answer.body())).queues();
         if (known.size() >= MOST_KEPT) known.clear();
-        known.put(topic, new Known(queues, nanos.getAsLong() + FRESH_NANOS));
-        return queues;
+        var found = queues.isEmpty()
+                ? Found.nothing(Replies.status(Code.TOPIC_NOT_FOUND, "topic " + topic + " has no queues"))
+                : new Found(Replies.OK, queues, KeyPlacement.of(answer, queues));
+        known.put(topic, new Known(found, nanos.getAsLong() + FRESH_NANOS));
+        return found;
     }
 
     Endpoints endpoints(Caller caller, Endpoints configured) {

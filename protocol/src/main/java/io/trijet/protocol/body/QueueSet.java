@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol.body;
+
+import io.trijet.protocol.Permission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The queues of a topic that producers write to, in the order of its route. Pure.
+///
+/// As text: `broker-a=8,broker-b=8`. A broker name contains neither a comma nor an equals sign.
+public record QueueSet(List<Range> ranges) {
+    /// A field of ours in the response with a route: the set that the topic's message groups were first spread over.
+    /// It is present if a change of the topic's queues moves only the groups that must move.
+    public static final String ORIGINAL_FIELD = "trijetOriginalQueues";
+
+    /// The queues 0 to `count - 1` of one broker name.
+    public record Range(String broker, int count) {}
+
+    /// One queue of the set.
+    public record Slot(String broker, int queueId) {}
+
+    public QueueSet {
+        ranges = List.copyOf(ranges);
+    }
+
+    /// The writable queues among these.
+    public static QueueSet of(List<QueueCounts> queues) {
+        return new QueueSet(queues.stream()
+                .filter(each -> Permission.isWritable(each.permission()) && each.writeQueues() > 0)
+                .map(each -> new Range(each.brokerName(), each.writeQueues()))
+                .toList());
+    }
+
+    /// Empty if the text is no set with at least one queue.
+    public static Optional<QueueSet> parse(String text) {
+        var ranges = new ArrayList<Range>();
+        for (var part : text.split(",", -1)) {
+            int equals = part.indexOf('=');
+            if (equals < 1 || !part.substring(equals + 1).matches("[1-9][0-9]{0,4}")) return Optional.empty();
+            ranges.add(new Range(part.substring(0, equals), Integer.parseInt(part.substring(equals + 1))));
+        }
+        return Optional.of(new QueueSet(ranges));
+    }
+
+    public boolean isEmpty() {
+        return ranges.isEmpty();
+    }
+
+    public int size() {
+        int size = 0;
+        for (var range : ranges) size += range.count;
+        return size;
+    }
+
+    /// How many queues of this broker name are in the set.
+    public int countOn(String broker) {
+        for (var range : ranges) if (range.broker.equals(broker)) return range.count;
+        return 0;
+    }
+
+    public boolean contains(Slot slot) {
+        return slot.queueId < countOn(slot.broker);
+    }
+
+    /// How many queues are in both sets.
+    public int countShared(QueueSet other) {
+        int shared = 0;
+        for (var range : ranges) shared += Math.min(range.count, other.countOn(range.broker));
+        return shared;
+    }
+
+    /// The queue with this index, counted through all broker names.
+    public Slot slot(int index) {
+        int left = index;
+        for (var range : ranges) {
+            if (left < range.count) return new Slot(range.broker, left);
+            left -= range.count;
+        }
+        throw new IndexOutOfBoundsException("queue " + index + " of " + this);
+    }
+
+    @Override
+    public String toString() {
+        return ranges.stream().map(range -> range.broker + "=" + range.count).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.topic;
+
+import io.trijet.protocol.Permission;
+import io.trijet.protocol.body.QueueCounts;
+import io.trijet.protocol.body.QueueSet;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.config.AddedShard.Stage;
+import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.state.StateChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/// The queue sets of FIFO topics in one state of the first shard. Pure.
+///
+/// A set depends on the replicated state alone, never on time or on which nodes are alive, so only an operator's
+/// request changes it. Before the first such change the set is recorded as the topic's *original* one, which
+/// `KeyPlacement` needs to leave the other keys where they are. Nothing is recorded below `FeatureLevel.OWNERSHIP`:
+/// nodes of earlier versions would place keys differently.
+public record FifoQueues(NodeConfig config, BrokerState state) {
+    /// The namespace of key values that has the original sets, by topic. Clients do not change it.
+    public static final String NAMESPACE = "TRIJET_ORIGINAL_QUEUES";
+
+    /// Whether any broker name has the topic as a FIFO topic.
+    public boolean isFifo(String topic) {
+        return TopicConfig.isAnyFifo(
+                state.catalog().topicOnEach(config.shards(), topic).values());
+    }
+
+    /// The topic's queues as routes have them, by the numbers of the broker names.
+    public List<QueueCounts> queues(String topic) {
+        var queues = new ArrayList<QueueCounts>();
+        var onEach = state.catalog().topicOnEach(config.shards(), topic);
+        for (var broker : config.shards()) {
+            var own = onEach.get(broker);
+            if (own == null || isComing(broker)) continue;
+            var counts = QueueCounts.of(broker, own);
+            queues.add(isClosed(broker) ? counts.without(Permission.WRITE) : counts);
+        }
+        return queues;
+    }
+
+    /// A node may learn of a new broker name before its state has the record that keeps FIFO topics off it.
+    private boolean isComing(String broker) {
+        int number = config.shardNumber(broker);
+        if (config.added().of(number).isEmpty()) return false;
+        return config.added().isComing(number)
+                || state.nodes(config.clusterId()).added().stream()
+                        .noneMatch(shard -> shard.name().equals(broker) && shard.stage() != Stage.COMING);
+    }
+
+    /// Producers of other topics wait a minute for a new broker name. Here the end of that wait would move keys.
+    private boolean isClosed(String broker) {
+        return state.keyValues(BrokerState.CLOSED_BROKERS).containsKey(broker)
+                || (!isSupported()
+                        && config.nodes().list().shards(Stage.READABLE).contains(broker));
+    }
+
+    private boolean isSupported() {
+        return state.level() >= FeatureLevel.OWNERSHIP;
+    }
+
+    /// The set that was recorded, or else the one that would be. Empty for a topic whose keys follow the plain modulo.
+    public Optional<QueueSet> original(String topic) {
+        return recorded(topic).or(() -> isFifo(topic) ? toRecord(topic) : Optional.empty());
+    }
+
+    private Optional<QueueSet> recorded(String topic) {
+        if (!isSupported()) return Optional.empty();
+        return Optional.ofNullable(state.keyValues(NAMESPACE).get(topic)).flatMap(QueueSet::parse);
+    }
+
+    /// A topic without any write permission is paused: its keys are where they were before the pause.
+    private Optional<QueueSet> toRecord(String topic) {
+        if (!isSupported()) return Optional.empty();
+        var queues = queues(topic);
+        var writable = QueueSet.of(queues);
+        if (!writable.isEmpty()) return Optional.of(writable);
+        var paused = queues.stream()
+                .filter(counts -> !isClosed(counts.brokerName()) && counts.writeQueues() > 0)
+                .map(counts -> new QueueSet.Range(counts.brokerName(), counts.writeQueues()))
+                .toList();
+        return paused.isEmpty() ? Optional.empty() : Optional.of(new QueueSet(paused));
+    }
+
+    /// The changes with the records that must precede them in the log, and those that clean up after them. Each prefix
+    /// of the result is safe by itself, so the leader may die anywhere.
+    public List<StateChange> guarded(List<StateChange> changes) {
+        var next = state;
+        for (var change : changes) next = next.after(change);
+        var after = new FifoQueues(config, next);
+        var all = new ArrayList<>(changes);
+        var originals = new ArrayList<StateChange>();
+        for (var topic : affected(changes)) {
+            if (next.catalog().whole().topic(topic) != null)
+                record(topic, after).ifPresent(originals::add);
+            else if (state.keyValues(NAMESPACE).containsKey(topic))
+                all.add(new StateChange.KeyValueDeleted(NAMESPACE, topic));
+        }
+        all.addAll(0, originals);
+        return all;
+    }
+
+    private Optional<StateChange> record(String topic, FifoQueues after) {
+        boolean isNeeded = (isFifo(topic) || after.isFifo(topic))
+                && recorded(topic).isEmpty()
+                && !QueueSet.of(queues(topic)).equals(QueueSet.of(after.queues(topic)));
+        if (!isNeeded) return Optional.empty();
+        return toRecord(topic).map(set -> new StateChange.KeyValuePut(NAMESPACE, topic, set.toString()));
+    }
+
+    /// The topics that the changes name. Other changes, which close or open a broker name, affect all FIFO topics.
+    private List<String> affected(List<StateChange> changes) {
+        var topics = new TreeSet<String>();
+        for (var change : changes) {
+            if (change instanceof StateChange.TopicsPut(var put)) put.forEach(topic -> topics.add(topic.name()));
+            else if (change instanceof StateChange.TopicsDeleted(var names)) topics.addAll(names);
+            else for (var topic : state.catalog().whole().topics()) if (isFifo(topic.name())) topics.add(topic.name());
+        }
+        return List.copyOf(topics);
+    }
+}
