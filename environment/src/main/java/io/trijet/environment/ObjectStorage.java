@@ -3,7 +3,6 @@ package io.trijet.environment;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.util.List;
 
 /// Object storage: immutable bytes by name, kept by other machines. Slow, and sometimes not there.
 ///
@@ -16,9 +15,6 @@ public interface ObjectStorage {
 
     /// Reads at most `bytes` of an object from `position` on. Fewer if it ends before.
     void get(String name, long position, int bytes, Lane lane, Answer<MemorySegment> answer);
-
-    /// The names of all objects that begin with `prefix`, sorted.
-    void list(String prefix, Lane lane, Answer<List<String>> answer);
 
     /// Deletes an object if it is there. The answer is its name.
     void delete(String name, Lane lane, Answer<String> answer);

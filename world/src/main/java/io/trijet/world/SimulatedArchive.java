@@ -98,16 +98,6 @@ public final class SimulatedArchive implements ObjectStorage {
     }
 
     @Override
-    public void list(String prefix, Lane lane, Answer<List<String>> answer) {
-        call(
-                lane,
-                answer,
-                () -> objects.keySet().stream()
-                        .filter(name -> name.startsWith(prefix))
-                        .toList());
-    }
-
-    @Override
     public void delete(String name, Lane lane, Answer<String> answer) {
         call(lane, answer, () -> {
             objects.remove(name);

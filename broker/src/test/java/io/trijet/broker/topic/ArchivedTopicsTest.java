@@ -13,10 +13,13 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.Limit;
+import io.trijet.shard.state.BrokerState;
 import io.trijet.storage.Retention;
 import io.trijet.storage.StorageMetric;
 import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.kept.ArchivedFile;
 import io.trijet.world.SimulatedArchive;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,16 +43,20 @@ final class ArchivedTopicsTest {
     private final List<String> audit = new ArrayList<>();
 
     ArchivedTopicsTest() {
-        for (int number = 0; number < NODES; number++) {
-            world.node(number).machine().archive(archive);
-            world.node(number).cutPower();
-            world.node(number).start();
-            world.settle();
-        }
-        world.world.runFor(10 * SECOND);
+        restartWith(archive, world);
         createTopic("audit", "+reserve.time=720");
         createTopic("logs", "");
         world.heartbeat(world.leader(), line, "reader", "readers", "audit", "*");
+    }
+
+    private static void restartWith(SimulatedArchive storage, ConsumerWorld cluster) {
+        for (int number = 0; number < NODES; number++) {
+            cluster.node(number).machine().archive(storage);
+            cluster.node(number).cutPower();
+            cluster.node(number).start();
+            cluster.settle();
+        }
+        cluster.world.runFor(10 * SECOND);
     }
 
     private void createTopic(String topic, String attributes) {
@@ -152,27 +159,90 @@ final class ArchivedTopicsTest {
     }
 
     @Test
-    void what_is_too_old_is_deleted_from_the_archive() {
+    void what_is_too_old_is_deleted_from_the_archive_after_the_grace_period_whoever_leads() {
         archive(4);
+        var objects = archive.names();
         pass(Duration.ofDays(31));
-        world.world.runFor(60 * SECOND);
-        assertThat(archive.names()).isEmpty();
         assertThat(ConsumerWorld.number(pull(world.leader(), 0), "minOffset")).isPositive();
+        assertThat(listed()).isEmpty();
+
+        replaceLeader();
+        pass(Duration.ofDays(7).minusHours(1));
+        assertThat(archive.names()).containsAll(objects);
+
+        pass(Duration.ofHours(2));
+        assertThat(archive.names()).isEmpty();
+        assertThat(state().releasedObjects()).isEmpty();
+    }
+
+    @Test
+    void a_deletion_that_fails_is_repeated() {
+        archive(3);
+        pass(Duration.ofDays(31));
+        archive.breakDown(Long.MAX_VALUE / 4);
+        pass(Duration.ofDays(8));
+        assertThat(archive.names()).isNotEmpty();
+
+        archive.heal();
+        world.world.runFor(30 * SECOND);
+        assertThat(archive.names()).isEmpty();
+    }
+
+    @Test
+    void a_cluster_that_is_formed_anew_with_the_same_id_deletes_nothing_of_the_old_one() {
+        archive(4);
+        var anew = ConsumerWorld.of(ReplicationMode.RAFT, NODES);
+        var shared = archive.copyIn(anew.world);
+        assertThat(anew.node(0).config.clusterId())
+                .isEqualTo(world.node(0).config.clusterId());
+        restartWith(shared, anew);
+        for (int number = 0; number < NODES; number++)
+            anew.node(number).machine().clock().jumpWall(Duration.ofDays(30).toMillis());
+        anew.world.runFor(120 * SECOND);
+        assertThat(shared.names()).isEqualTo(archive.names());
+    }
+
+    @Test
+    void attempts_to_store_one_file_share_one_object() {
+        archive(3);
+        archive.breakDown(Long.MAX_VALUE / 4);
+        for (int hour = 0; hour < 3; hour++) writeForAnHour();
+        assertThat(world.leader().count(BrokerMetric.ARCHIVE_STORES_FAILED)).isGreaterThan(10);
+        assertThat(state().releasedObjects()).hasSize(1);
+    }
+
+    private void replaceLeader() {
+        var leader = world.leader();
+        leader.kill();
+        world.world.runFor(20 * SECOND);
+        leader.start();
+        world.world.runFor(20 * SECOND);
+    }
+
+    private BrokerState state() {
+        return world.leader().broker().view().shards().getFirst().state();
+    }
+
+    private List<String> listed() {
+        return state().archived().values().stream()
+                .map(ArchivedFile::object)
+                .sorted()
+                .toList();
     }
 
     @Test
     void objects_of_attempts_that_failed_are_deleted() {
-        archive.wearOut(50_000_000, 0.3);
-        archive(8);
+        archive(3);
+        archive.wearOut(50_000_000, 1);
+        for (int hour = 0; hour < 3; hour++) writeForAnHour();
+        replaceLeader();
         archive.heal();
         pass(Duration.ofMinutes(1));
-        world.leader().kill();
-        world.world.runFor(60 * SECOND);
-        var listed = world.leader().broker().view().shards().getFirst().state().archived().values().stream()
-                .map(file -> file.object())
-                .sorted()
-                .toList();
-        assertThat(archive.names()).isEqualTo(listed);
+        assertThat(archive.names()).hasSizeGreaterThan(listed().size());
+
+        pass(Duration.ofDays(8));
+        assertThat(archive.names()).isEqualTo(listed());
+        assertAllIsRead();
     }
 
     private List<String> withKey(String key) {

@@ -73,11 +73,6 @@ public final class Archive implements ObjectStorage, AutoCloseable {
     }
 
     @Override
-    public void list(String prefix, Lane lane, Answer<List<String>> answer) {
-        call(writers, lane, answer, () -> store.list(prefix));
-    }
-
-    @Override
     public void delete(String name, Lane lane, Answer<String> answer) {
         call(writers, lane, answer, () -> {
             store.delete(name);

@@ -11,7 +11,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.List;
 import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -31,7 +30,6 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
-import software.amazon.awssdk.services.s3.model.S3Object;
 
 /// Objects in a bucket of Amazon S3 or of a storage that speaks like it.
 ///
@@ -130,20 +128,6 @@ final class BucketStore implements Store {
                 throw e;
             }
         });
-    }
-
-    @Override
-    public List<String> list(String prefix) throws IOException {
-        return call(() ->
-                client
-                        .listObjectsV2Paginator(
-                                request -> request.bucket(bucket.name()).prefix(key(prefix)))
-                        .contents()
-                        .stream()
-                        .map(S3Object::key)
-                        .map(found -> found.substring(bucket.prefix().length()))
-                        .sorted()
-                        .toList());
     }
 
     @Override

@@ -11,19 +11,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 
 /// Objects as files of a directory that all nodes share. A file has its name once it is whole and forced.
 final class DirectoryStore implements Store {
     private static final int PIECE_BYTES = 1 << 20;
     /// Ends the name of a file that is being written.
     private static final String PART = ".part";
-    /// After so long nobody writes it any more.
-    private static final Duration ABANDONED = Duration.ofDays(1);
-
     private final Path root;
 
     DirectoryStore(Path root) {
@@ -95,29 +88,9 @@ final class DirectoryStore implements Store {
     }
 
     @Override
-    public List<String> list(String prefix) throws IOException {
-        var directory = file(prefix.substring(0, prefix.lastIndexOf('/')));
-        if (!Files.isDirectory(directory)) return List.of();
-        var found = new ArrayList<String>();
-        try (var files = Files.walk(directory)) {
-            for (var file : (Iterable<Path>) files.filter(Files::isRegularFile)::iterator) {
-                var name = root.relativize(file).toString();
-                if (name.endsWith(PART)) deleteAbandoned(file);
-                else if (name.startsWith(prefix)) found.add(name);
-            }
-        }
-        found.sort(null);
-        return found;
-    }
-
-    private static void deleteAbandoned(Path part) throws IOException {
-        var written = Files.getLastModifiedTime(part).toInstant();
-        if (written.isBefore(Instant.now().minus(ABANDONED))) Files.deleteIfExists(part);
-    }
-
-    @Override
     public void delete(String name) throws IOException {
         Files.deleteIfExists(file(name));
+        Files.deleteIfExists(file(name + PART));
     }
 
     @Override

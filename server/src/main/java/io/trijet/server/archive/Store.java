@@ -3,7 +3,6 @@ package io.trijet.server.archive;
 
 import io.trijet.environment.ObjectStorage.Content;
 import java.io.IOException;
-import java.util.List;
 
 /// Objects as `ObjectStorage` has them, for callers that wait. Any thread.
 ///
@@ -17,8 +16,6 @@ interface Store extends AutoCloseable {
 
     /// Fewer bytes if the object ends before.
     byte[] get(String name, long position, int bytes) throws IOException;
-
-    List<String> list(String prefix) throws IOException;
 
     void delete(String name) throws IOException;
 

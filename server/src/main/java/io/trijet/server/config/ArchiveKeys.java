@@ -7,6 +7,7 @@ import io.trijet.server.real.OwnersFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,10 +44,17 @@ final class ArchiveKeys {
             "without an access key, also ask AWS's address for the identity of this machine or container",
             Keys::truth);
 
+    static final Key<Duration> GRACE = new Key<>(
+                    "archive-grace",
+                    "7d",
+                    "how long an object stays in the archive after retention has dropped its messages, so that older backups can still be restored",
+                    Units::duration)
+            .live();
+
     private ArchiveKeys() {}
 
     static List<Key<?>> all() {
-        return List.of(ARCHIVE, REGION, ENDPOINT, ACCESS_KEY, SECRET_FILE, MACHINE);
+        return List.of(ARCHIVE, REGION, ENDPOINT, ACCESS_KEY, SECRET_FILE, MACHINE, GRACE);
     }
 
     /// Empty if there is no archive.

@@ -54,6 +54,7 @@ final class LimitKeys {
     static BrokerLimits broker(Configuration values) {
         var limits = BrokerLimits.defaults()
                 .with(Limit.SLAVE_TIMEOUT, values.get(Keys.SLAVE_TIMEOUT))
+                .with(Limit.ARCHIVE_GRACE, values.get(ArchiveKeys.GRACE))
                 .with(Limit.REPAIR_AFTER, orNever(values.get(Keys.REPAIR_AFTER)))
                 .with(Limit.BALANCE_AFTER, orNever(values.get(Keys.BALANCE_AFTER)))
                 .with(Limit.ADD_BROKER_NAMES_AFTER, orNever(values.get(Keys.ADD_BROKER_NAMES_AFTER)));

@@ -10,9 +10,6 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +35,7 @@ final class DirectoryStoreTest {
     }
 
     @Test
-    void objects_are_stored_read_in_pieces_listed_and_deleted() throws IOException {
+    void objects_are_stored_read_in_pieces_and_deleted() throws IOException {
         try (var store = new DirectoryStore(directory)) {
             assertThat(store.put("c1/broker-a/2", new Text("second", true))).isEqualTo(6);
             assertThat(store.put("c1/broker-a/1", new Text("first", true))).isEqualTo(5);
@@ -46,11 +43,9 @@ final class DirectoryStoreTest {
             assertThat(store.get("c1/broker-a/1", 1, 3)).asString(UTF_8).isEqualTo("irs");
             assertThat(store.get("c1/broker-a/1", 3, 10)).asString(UTF_8).isEqualTo("st");
             assertThat(store.get("c1/broker-a/1", 9, 1)).isEmpty();
-            assertThat(store.list("c1/broker-a/")).containsExactly("c1/broker-a/1", "c1/broker-a/2");
-            assertThat(store.list("c2/broker-a/")).isEmpty();
             store.delete("c1/broker-a/1");
             store.delete("c1/broker-a/1");
-            assertThat(store.list("c1/broker-a/")).containsExactly("c1/broker-a/2");
+            assertThat(store.get("c1/broker-a/2", 0, 6)).asString(UTF_8).isEqualTo("second");
             assertThatThrownBy(() -> store.get("c1/broker-a/1", 0, 1)).hasMessageContaining("there is no file");
         }
     }
@@ -65,14 +60,12 @@ final class DirectoryStoreTest {
     }
 
     @Test
-    void what_a_dead_node_was_writing_is_no_object_and_goes_after_a_day() throws IOException {
+    void what_a_dead_node_was_writing_is_no_object_and_goes_with_its_name() throws IOException {
         try (var store = new DirectoryStore(directory)) {
             store.put("c1/broker-a/1", new Text("first", true));
             var part = Files.writeString(directory.resolve("c1/broker-a/2.part"), "sec");
-            assertThat(store.list("c1/broker-a/")).containsExactly("c1/broker-a/1");
-            assertThat(part).exists();
-            Files.setLastModifiedTime(part, FileTime.from(Instant.now().minus(Duration.ofDays(2))));
-            assertThat(store.list("c1/broker-a/")).containsExactly("c1/broker-a/1");
+            assertThatThrownBy(() -> store.get("c1/broker-a/2", 0, 1)).hasMessageContaining("there is no file");
+            store.delete("c1/broker-a/2");
             assertThat(part).doesNotExist();
         }
     }

@@ -6,6 +6,7 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.leader.ShardLeadership;
@@ -20,31 +21,29 @@ import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Moves the oldest kept messages to the archive once they take too much room, and deletes there what is too old.
+/// Moves the oldest kept messages to the archive once they take too much room, and drops there what is too old.
 ///
-/// Owned by the shard's lane. The leader stores a file, and then logs that the archive has it; only once that is safe
-/// do replicas let go of their own copies (`KeptArchive`), each when it has seen the object. So whatever fails, and
-/// whoever dies, either nothing has changed or the archive has an object that nobody needs: the leader deletes those,
-/// but none of a later term than its own, which it may not know to be needed.
+/// Owned by the shard's lane. The leader logs the name of an object as released, stores a file in it, and then logs
+/// that the archive has the file. Only once that is safe do replicas let go of their own copies (`KeptArchive`), each
+/// when it has seen the object. So whatever fails, and whoever dies, the log names every object that the shard has
+/// stored, and `ObjectDeleter` deletes those that have no file.
+///
+/// Below feature level 4 nothing can be released: files are stored, and none is dropped or deleted.
 public final class Archiver {
     private static final Logger logger = LoggerFactory.getLogger(Archiver.class);
 
     private static final long REST_NANOS = Duration.ofSeconds(10).toNanos();
-    private static final long SWEEP_NANOS = Duration.ofHours(1).toNanos();
     /// Files of one broker name: 25 TiB, if they are full.
     private static final int MOST_FILES = 100_000;
-    /// Objects that are deleted one after the other before others are looked for again.
-    private static final int MOST_DELETED = 1000;
-
     /// Parts of a shard that messages are archived of. `hasCaughtUp`: its state is that of now.
     public record Sources(
             KeptArchive archive,
@@ -61,8 +60,13 @@ public final class Archiver {
     private final Optional<ObjectStorage> objects;
     private final RandomGenerator randomness;
     private final ObjectNames names;
-    /// The object that is being stored, or that the log does not tell of yet; empty if there is none.
-    private String storing = "";
+    private final ObjectDeleter deleter;
+
+    /// The object for the next file; empty if none is chosen.
+    private Optional<Reservation> reservation = Optional.empty();
+
+    /// A file is being stored, or the log does not have it yet.
+    private boolean isStoring;
 
     /// How many files the archive had when all were last looked at, up to which position, and when that was.
     private int seenCount;
@@ -74,18 +78,25 @@ public final class Archiver {
     private boolean hasFailed;
 
     private long restUntilNanos;
-    private long sweepNanos;
-    /// Where the leadership began that has looked for unneeded objects; -1 if none has.
-    private long sweptFrom = -1;
+
+    /// The object in which the leadership that began at `leadsFrom` stores this file, in as many attempts as it takes.
+    private record Reservation(String object, long leadsFrom, long from, long to, int checksum) {
+        boolean isFor(KeptArchive.Upload upload, long currentLeadsFrom) {
+            return leadsFrom == currentLeadsFrom
+                    && from == upload.from()
+                    && to == upload.to()
+                    && checksum == upload.checksum();
+        }
+    }
 
     public Archiver(ShardContext context, Sources sources) {
         this.context = context;
         this.sources = sources;
         objects = context.environment().objects();
         restUntilNanos = context.clock().nanos();
-        sweepNanos = restUntilNanos;
         randomness = context.environment().randomness();
         names = ObjectNames.of(context.config().clusterId(), context.name());
+        deleter = new ObjectDeleter(context, sources.machine, names);
     }
 
     public void everySecond() {
@@ -100,9 +111,14 @@ public final class Archiver {
                 && sources.leadership.isTermSafe()
                 && sources.level.current() >= FeatureLevel.ARCHIVE;
         if (!leads) return;
-        if (isDue) dropUnserved();
         storeNext(objects.get());
-        sweep(objects.get());
+        if (!isDue || !canRelease()) return;
+        dropUnserved();
+        deleter.deleteDue(objects.get(), reservation.map(Reservation::object));
+    }
+
+    private boolean canRelease() {
+        return sources.level.current() >= FeatureLevel.OWNERSHIP;
     }
 
     /// True now and then, and after each change.
@@ -124,18 +140,39 @@ public final class Archiver {
     // ---- storing
 
     private void storeNext(ObjectStorage archive) {
-        if (!storing.isEmpty() || context.clock().nanos() - restUntilNanos < 0) return;
+        if (isStoring || context.clock().nanos() - restUntilNanos < 0) return;
         try {
-            var archived = sources.machine.state().archived();
-            if (isFull(archived.size())) return;
+            var state = sources.machine.state();
+            var archived = state.archived();
+            if (isFull(archived.size() + state.releasedObjects().size())) return;
             var next = sources.archive.next(context.config().limits().get(Limit.ARCHIVE_AFTER), end(archived));
-            if (next.isPresent()) store(archive, next.get());
+            if (next.isEmpty()) reservation = Optional.empty();
+            else if (isReserved(next.get())) store(archive, next.get());
+            else next.get().content().close();
         } catch (CorruptRecordException e) {
             // It comes anew from another member.
             rest();
         } catch (IOException e) {
             throw new UncheckedIOException("kept messages of " + context.name(), e);
         }
+    }
+
+    /// True once it is safe that the log names the object for this file. Reserves one if there is none.
+    private boolean isReserved(KeptArchive.Upload upload) {
+        long leadsFrom = sources.appender.leadsFrom();
+        var known = reservation.filter(reserved -> reserved.isFor(upload, leadsFrom));
+        if (!canRelease() || known.isEmpty()) {
+            var object = names.next(upload.from(), upload.to(), randomness);
+            reservation =
+                    Optional.of(new Reservation(object, leadsFrom, upload.from(), upload.to(), upload.checksum()));
+            if (!canRelease()) return true;
+            deleter.release(List.of(object), _ -> context.lane().post(this::everySecond));
+            return false;
+        }
+        var object = known.get().object();
+        // The level has risen since it was chosen.
+        if (!sources.machine.state().releasedObjects().containsKey(object)) reservation = Optional.empty();
+        return sources.machine.safeState().releasedObjects().containsKey(object);
     }
 
     /// All replicas keep the list in memory, and send it in snapshots.
@@ -174,21 +211,21 @@ public final class Archiver {
 
     private void store(ObjectStorage archive, KeptArchive.Upload upload, long newestMillis) {
         long leadsFrom = sources.appender.leadsFrom();
-        var name = names.next(upload.from(), upload.to(), sources.leadership.term(), randomness);
-        storing = name;
+        var name = reservation.orElseThrow().object();
+        isStoring = true;
         archive.put(name, upload.content(), context.lane(), new ObjectStorage.Answer<>() {
             @Override
             public void came(Long bytes) {
                 boolean isWhole = bytes == upload.content().bytes();
                 boolean leads = sources.appender.isOpen() && sources.appender.leadsFrom() == leadsFrom;
                 if (isWhole && leads) tell(upload, name, newestMillis);
-                else if (isWhole) storing = "";
+                else if (isWhole) isStoring = false;
                 else failed(new IOException("it has " + bytes + " bytes there"));
             }
 
             @Override
             public void failed(IOException why) {
-                storing = "";
+                isStoring = false;
                 rest();
                 sources.archive.failed(upload);
                 context.meter().add(BrokerMetric.ARCHIVE_STORES_FAILED, 1);
@@ -206,15 +243,19 @@ public final class Archiver {
     private void tell(KeptArchive.Upload upload, String name, long newestMillis) {
         hasFailed = false;
         var file = upload.as(name, newestMillis);
+        reservation = Optional.empty();
+        var covered = sources.machine.state().archived().tailMap(file.from() + 1).values().stream()
+                .filter(file::covers);
+        release(covered.toList());
         // Posted: the state becomes safe after the listeners of its records have heard.
         boolean isProposed = sources.machine.propose(
                 new StateChange.FileArchived(file),
                 _ -> context.lane().post(() -> {
-                    storing = "";
+                    isStoring = false;
                     everySecond();
                 }));
         if (!isProposed) {
-            storing = "";
+            isStoring = false;
             return;
         }
         context.meter().add(BrokerMetric.ARCHIVE_FILES_STORED, 1);
@@ -232,67 +273,26 @@ public final class Archiver {
         restUntilNanos = context.clock().nanos() + REST_NANOS;
     }
 
-    // ---- deleting
+    // ---- dropping
 
-    /// Objects that are not needed are found once it is safe that they are not.
+    /// The objects are released first: whatever becomes safe, none is left that the log does not name.
     private void dropUnserved() {
-        var ends = sources.archive.unserved(sources.queues.topicStarts());
-        if (ends.isEmpty()) return;
-        logger.info("archived messages are too old broker={} files={}", context.name(), ends.size());
-        sources.machine.propose(
-                new StateChange.FilesDropped(ends.subList(0, Math.min(ends.size(), MOST_DELETED))),
-                _ -> sweepNanos = context.clock().nanos());
-    }
-
-    private void sweep(ObjectStorage archive) {
-        long now = context.clock().nanos();
-        boolean isDue = sweptFrom != sources.appender.leadsFrom() || now - sweepNanos >= 0;
-        if (!isDue) return;
-        sweptFrom = sources.appender.leadsFrom();
-        sweepNanos = now + SWEEP_NANOS;
-        archive.list(names.prefix(), context.lane(), new ObjectStorage.Answer<>() {
-            @Override
-            public void came(List<String> all) {
-                if (sources.appender.isOpen() && sources.appender.leadsFrom() == sweptFrom)
-                    deleteUnneeded(archive, all);
-            }
-
-            @Override
-            public void failed(IOException why) {
-                sweepNanos = context.clock().nanos() + REST_NANOS;
-                logger.warn("the archive does not tell what it has: {} broker={}", why.getMessage(), context.name());
-            }
-        });
-    }
-
-    private void deleteUnneeded(ObjectStorage archive, List<String> all) {
-        var needed = new HashSet<String>();
-        // What is dropped and may still come back, and what is logged and not safe yet.
-        sources.machine.safeState().archived().values().forEach(file -> needed.add(file.object()));
-        sources.machine.state().archived().values().forEach(file -> needed.add(file.object()));
-        needed.add(storing);
-        long term = sources.leadership.term();
-        var unneeded = all.stream()
-                .filter(name -> !needed.contains(name))
-                .filter(name -> names.term(name).orElse(Long.MAX_VALUE) <= term)
-                .limit(MOST_DELETED)
+        var archived = sources.machine.state().archived();
+        var files = sources.archive.unserved(sources.queues.topicStarts()).stream()
+                .flatMap(end -> Stream.ofNullable(archived.get(end)))
+                .limit(ObjectDeleter.MAX_OBJECTS)
                 .toList();
-        if (unneeded.size() == MOST_DELETED) sweepNanos = context.clock().nanos() + REST_NANOS;
-        for (var name : unneeded) delete(archive, name);
+        if (files.isEmpty()) return;
+        logger.info("archived messages are too old broker={} files={}", context.name(), files.size());
+        release(files);
+        sources.machine.propose(
+                new StateChange.FilesDropped(
+                        files.stream().map(ArchivedFile::to).toList()),
+                AppendListener.NOBODY);
     }
 
-    private void delete(ObjectStorage archive, String object) {
-        archive.delete(object, context.lane(), new ObjectStorage.Answer<>() {
-            @Override
-            public void came(String name) {
-                context.meter().add(BrokerMetric.ARCHIVE_FILES_DELETED, 1);
-            }
-
-            // It is found again.
-            @Override
-            public void failed(IOException why) {
-                logger.warn("the archive does not delete {}: {} broker={}", object, why.getMessage(), context.name());
-            }
-        });
+    private void release(List<ArchivedFile> files) {
+        if (files.isEmpty() || !canRelease()) return;
+        deleter.release(files.stream().map(ArchivedFile::object).toList(), AppendListener.NOBODY);
     }
 }

@@ -2,29 +2,25 @@
 package io.trijet.shard.archive;
 
 import java.util.Locale;
-import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
 
-/// Names of a shard's objects in the archive: `cluster id/broker name/from-to-term-random`. Pure.
+/// Names of a shard's objects in the archive: `cluster id/broker name/from-to-random`. Pure.
 ///
-/// No name is used twice, not even for another attempt with the same file: so a request to delete an object, which may
-/// arrive late, never meets one that is needed. The term is that of the leader who stored it.
+/// No name is used for two files, or again after its deletion was requested: such a request may arrive late, and must
+/// never meet an object that is needed.
 record ObjectNames(String prefix) {
-    private static final Pattern OWN = Pattern.compile("[0-9]{20}-[0-9]{20}-([0-9]{1,18})-[0-9a-f]{16}");
-
     static ObjectNames of(String clusterId, String shard) {
         return new ObjectNames(clusterId + "/" + shard + "/");
     }
 
-    String next(long from, long to, long term, RandomGenerator randomness) {
-        return prefix + String.format(Locale.ROOT, "%020d-%020d-%d-%016x", from, to, term, randomness.nextLong());
+    String next(long from, long to, RandomGenerator randomness) {
+        return prefix + String.format(Locale.ROOT, "%020d-%020d-%016x", from, to, randomness.nextLong());
     }
 
-    /// The term in a name; empty if it is not one of these.
-    OptionalLong term(String name) {
-        if (!name.startsWith(prefix)) return OptionalLong.empty();
-        var found = OWN.matcher(name.substring(prefix.length()));
-        return found.matches() ? OptionalLong.of(Long.parseLong(found.group(1))) : OptionalLong.empty();
+    /// For a name that the shard's log has: false if the log was restored with it from another cluster's backup.
+    ///
+    /// The prefix alone proves nothing, because clusters with equal configurations have equal ids.
+    boolean isOwn(String loggedName) {
+        return loggedName.startsWith(prefix);
     }
 }

@@ -30,8 +30,7 @@ public final class BrokerState {
     private final Deliveries deliveries;
     private final NestedMap<String, String> keyValues;
     private final ClusterSettings cluster;
-    /// By where they end.
-    private final PersistentMap<Long, ArchivedFile> archived;
+    private final ArchiveTable archive;
 
     /// That of an empty log.
     public BrokerState() {
@@ -43,7 +42,7 @@ public final class BrokerState {
                 Deliveries.NONE,
                 NestedMap.empty(),
                 ClusterSettings.FIRST,
-                PersistentMap.empty());
+                ArchiveTable.EMPTY);
     }
 
     private BrokerState(
@@ -54,7 +53,7 @@ public final class BrokerState {
             Deliveries deliveries,
             NestedMap<String, String> keyValues,
             ClusterSettings cluster,
-            PersistentMap<Long, ArchivedFile> archived) {
+            ArchiveTable archive) {
         this.catalog = catalog;
         this.offsets = offsets;
         this.resets = resets;
@@ -62,7 +61,7 @@ public final class BrokerState {
         this.deliveries = deliveries;
         this.keyValues = keyValues;
         this.cluster = cluster;
-        this.archived = archived;
+        this.archive = archive;
     }
 
     /// The state that the change makes of this one.
@@ -98,8 +97,10 @@ public final class BrokerState {
             case StateChange.NodesListed listed -> with(cluster.with(listed));
             case StateChange.SettingsChanged changed ->
                 with(catalog.with(catalog.settings().after(changed)));
-            case StateChange.FileArchived(var file) -> with(archivedWith(file));
-            case StateChange.FilesDropped(var ends) -> with(archivedWithout(ends));
+            case StateChange.FileArchived archived -> with(archive.after(archived));
+            case StateChange.FilesDropped dropped -> with(archive.after(dropped));
+            case StateChange.ObjectsReleased released -> with(archive.after(released));
+            case StateChange.ObjectsForgotten forgotten -> with(archive.after(forgotten));
         };
     }
 
@@ -178,21 +179,12 @@ public final class BrokerState {
 
     /// The files of kept messages that the archive has, by where they end: each begins after the one before, too.
     public SortedMap<Long, ArchivedFile> archived() {
-        return archived;
+        return archive.files();
     }
 
-    private PersistentMap<Long, ArchivedFile> archivedWith(ArchivedFile file) {
-        var left = archived;
-        if (!left.isEmpty() && file.to() <= left.lastKey()) return left;
-        while (!left.isEmpty() && left.tailMap(left.lastKey()).values().stream().allMatch(file::covers))
-            left = left.without(left.lastKey());
-        return left.with(file.to(), file);
-    }
-
-    private PersistentMap<Long, ArchivedFile> archivedWithout(List<Long> ends) {
-        var left = archived;
-        for (long end : ends) left = left.without(end);
-        return left;
+    /// Objects of the archive that may be deleted after the grace period, with the time of their release.
+    public SortedMap<String, Long> releasedObjects() {
+        return archive.released();
     }
 
     /// Consumer offsets of all groups in all queues.
@@ -231,27 +223,27 @@ public final class BrokerState {
     }
 
     private BrokerState with(ClusterSettings newCluster) {
-        return new BrokerState(catalog, offsets, resets, locks, deliveries, keyValues, newCluster, archived);
+        return new BrokerState(catalog, offsets, resets, locks, deliveries, keyValues, newCluster, archive);
     }
 
-    private BrokerState with(PersistentMap<Long, ArchivedFile> newArchived) {
-        return new BrokerState(catalog, offsets, resets, locks, deliveries, keyValues, cluster, newArchived);
+    private BrokerState with(ArchiveTable newArchive) {
+        return new BrokerState(catalog, offsets, resets, locks, deliveries, keyValues, cluster, newArchive);
     }
 
     private BrokerState with(Catalog newCatalog) {
-        return new BrokerState(newCatalog, offsets, resets, locks, deliveries, keyValues, cluster, archived);
+        return new BrokerState(newCatalog, offsets, resets, locks, deliveries, keyValues, cluster, archive);
     }
 
     private BrokerState with(NestedMap<String, String> newKeyValues) {
-        return new BrokerState(catalog, offsets, resets, locks, deliveries, newKeyValues, cluster, archived);
+        return new BrokerState(catalog, offsets, resets, locks, deliveries, newKeyValues, cluster, archive);
     }
 
     private BrokerState withOffsets(NestedMap<QueueKey, Long> newOffsets, NestedMap<QueueKey, Long> newResets) {
-        return new BrokerState(catalog, newOffsets, newResets, locks, deliveries, keyValues, cluster, archived);
+        return new BrokerState(catalog, newOffsets, newResets, locks, deliveries, keyValues, cluster, archive);
     }
 
     private BrokerState with(Deliveries newDeliveries) {
-        return new BrokerState(catalog, offsets, resets, locks, newDeliveries, keyValues, cluster, archived);
+        return new BrokerState(catalog, offsets, resets, locks, newDeliveries, keyValues, cluster, archive);
     }
 
     /// The pop begins where a reset says, so nobody needs to be told of it.
@@ -262,7 +254,7 @@ public final class BrokerState {
     }
 
     private BrokerState withLocks(NestedMap<QueueKey, String> newLocks) {
-        return new BrokerState(catalog, offsets, resets, newLocks, deliveries, keyValues, cluster, archived);
+        return new BrokerState(catalog, offsets, resets, newLocks, deliveries, keyValues, cluster, archive);
     }
 
     /// What groups kept for the topics' queues goes with them.
@@ -280,7 +272,7 @@ public final class BrokerState {
                     state.deliveries.withoutRange(first, end),
                     keyValues,
                     cluster,
-                    archived);
+                    archive);
         }
         return state;
     }
@@ -294,7 +286,7 @@ public final class BrokerState {
                 deliveries.withoutGroup(group),
                 keyValues,
                 cluster,
-                archived);
+                archive);
     }
 
     /// A queue whose reset no consumer was told of ignores commits.

@@ -109,6 +109,9 @@ public final class SnapshotWriter {
         each(catalog.access().roles().iterator(), given -> change(new StateChange.RolesGiven(given)));
         if (areSettingsTold(state)) add(catalog.settings());
         each(state.archived().values().iterator(), file -> change(new StateChange.FileArchived(file)));
+        each(
+                state.releasedObjects().entrySet().iterator(),
+                object -> change(new StateChange.ObjectsReleased(object.getValue(), List.of(object.getKey()))));
     }
 
     /// The first change has only the version: the last setting may have been removed.
@@ -150,7 +153,8 @@ public final class SnapshotWriter {
                 + (state.deliveries().messages() == 0 ? 0 : 1)
                 + state.keyValueCount()
                 + state.lockCount()
-                + state.archived().size();
+                + state.archived().size()
+                + state.releasedObjects().size();
     }
 
     private void change(StateChange change) {

@@ -143,6 +143,21 @@ public sealed interface StateChange {
         }
     }
 
+    /// These objects of the archive may be deleted once the grace period has passed since `millis`, unless a file is
+    /// in them then.
+    record ObjectsReleased(long millis, List<String> objects) implements StateChange {
+        public ObjectsReleased {
+            objects = List.copyOf(objects);
+        }
+    }
+
+    /// These released objects were deleted, or are another cluster's.
+    record ObjectsForgotten(List<String> objects) implements StateChange {
+        public ObjectsForgotten {
+            objects = List.copyOf(objects);
+        }
+    }
+
     /// A queue offset of a group: mostly how far it has consumed the queue, the offset it wants next.
     record GroupOffset(String group, QueueKey queue, long queueOffset) {}
 

@@ -48,6 +48,8 @@ public final class StateChangeCodec {
     private static final int ROLES_GIVEN = 43;
     private static final int FILE_ARCHIVED = 50;
     private static final int FILES_DROPPED = 51;
+    private static final int OBJECTS_RELEASED = 52;
+    private static final int OBJECTS_FORGOTTEN = 53;
 
     private StateChangeCodec() {}
 
@@ -99,6 +101,10 @@ public final class StateChangeCodec {
             }
             case StateChange.FileArchived(var file) -> file(out.int8(FILE_ARCHIVED), file);
             case StateChange.FilesDropped(var ends) -> list(out.int8(FILES_DROPPED), ends, StateWriter::int64);
+            case StateChange.ObjectsReleased(long millis, var objects) ->
+                list(out.int8(OBJECTS_RELEASED).int64(millis), objects, StateWriter::text);
+            case StateChange.ObjectsForgotten(var objects) ->
+                list(out.int8(OBJECTS_FORGOTTEN), objects, StateWriter::text);
         }
         return out.toBytes();
     }
@@ -146,6 +152,8 @@ public final class StateChangeCodec {
                 new StateChange.SettingsChanged(in.int64(), in.text(), attributes(in), list(in, StateReader::text));
             case FILE_ARCHIVED -> new StateChange.FileArchived(file(in));
             case FILES_DROPPED -> new StateChange.FilesDropped(list(in, StateReader::int64));
+            case OBJECTS_RELEASED -> new StateChange.ObjectsReleased(in.int64(), list(in, StateReader::text));
+            case OBJECTS_FORGOTTEN -> new StateChange.ObjectsForgotten(list(in, StateReader::text));
             default -> throw new UnknownStateException("change " + code);
         };
     }

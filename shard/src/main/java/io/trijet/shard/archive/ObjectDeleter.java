@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.archive;
+
+import io.trijet.environment.ObjectStorage;
+import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.config.Limit;
+import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateMachine;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Deletes the objects that a shard has released, once the grace period has passed.
+///
+/// Owned by the shard's lane, and used on the leader. It never lists the archive: it deletes only names that the
+/// shard's own log has as released, and of those none that came with a restored backup.
+final class ObjectDeleter {
+    private static final Logger logger = LoggerFactory.getLogger(ObjectDeleter.class);
+
+    /// Objects in one round of deletions, and in one record.
+    static final int MAX_OBJECTS = 100;
+
+    private final ShardContext context;
+    private final StateMachine machine;
+    private final ObjectNames names;
+
+    /// Deletions of the current round that have no answer yet.
+    private int unanswered;
+
+    ObjectDeleter(ShardContext context, StateMachine machine, ObjectNames names) {
+        this.context = context;
+        this.machine = machine;
+        this.names = names;
+    }
+
+    /// Logs that these objects may go after the grace period.
+    void release(List<String> objects, AppendListener whenKnown) {
+        machine.propose(new StateChange.ObjectsReleased(context.clock().wallMillis(), objects), whenKnown);
+    }
+
+    /// Begins a round of deletions. `reserved` is the object that this leader may still store a file in.
+    void deleteDue(ObjectStorage archive, Optional<String> reserved) {
+        if (unanswered > 0) return;
+        var done = new ArrayList<String>();
+        for (var object : due(reserved)) {
+            if (names.isOwn(object)) {
+                delete(archive, object, done);
+            } else {
+                logger.info(
+                        "an object of the cluster that was backed up is no longer needed here, and stays object={}",
+                        object);
+                done.add(object);
+            }
+        }
+        if (unanswered == 0) forget(done);
+    }
+
+    /// The safe state has what is dropped and may still come back, the latest one what is logged and not safe yet.
+    private List<String> due(Optional<String> reserved) {
+        var safe = machine.safeState();
+        var latest = machine.state();
+        if (safe.releasedObjects().isEmpty()) return List.of();
+        var needed = new HashSet<String>();
+        safe.archived().values().forEach(file -> needed.add(file.object()));
+        latest.archived().values().forEach(file -> needed.add(file.object()));
+        reserved.ifPresent(needed::add);
+        return latest.releasedObjects().entrySet().stream()
+                .filter(released -> isPastGrace(released.getValue()))
+                .map(Map.Entry::getKey)
+                .filter(object -> safe.releasedObjects().containsKey(object) && !needed.contains(object))
+                .limit(MAX_OBJECTS)
+                .toList();
+    }
+
+    private boolean isPastGrace(long releasedMillis) {
+        var grace = Duration.ofNanos(context.config().limits().get(Limit.ARCHIVE_GRACE));
+        return context.clock().ageMillis(releasedMillis) > grace.toMillis();
+    }
+
+    private void delete(ObjectStorage archive, String object, List<String> done) {
+        unanswered++;
+        archive.delete(object, context.lane(), new ObjectStorage.Answer<>() {
+            @Override
+            public void came(String name) {
+                context.meter().add(BrokerMetric.ARCHIVE_FILES_DELETED, 1);
+                done.add(object);
+                if (--unanswered == 0) forget(done);
+            }
+
+            // It stays released, and is in a later round.
+            @Override
+            public void failed(IOException why) {
+                logger.warn("the archive does not delete {}: {} broker={}", object, why.getMessage(), context.name());
+                if (--unanswered == 0) forget(done);
+            }
+        });
+    }
+
+    /// If this member no longer leads, the next leader deletes them again.
+    private void forget(List<String> objects) {
+        if (!objects.isEmpty()) machine.propose(new StateChange.ObjectsForgotten(objects), AppendListener.NOBODY);
+    }
+}

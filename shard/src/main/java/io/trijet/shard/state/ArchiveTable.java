@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.state;
+
+import io.trijet.storage.PersistentMap;
+import io.trijet.storage.kept.ArchivedFile;
+
+/// What a shard has in the archive: the `files` that it reads from there, by where they end, and the `released`
+/// objects that it no longer needs, or not yet, with the time of their release. Immutable.
+///
+/// Only a released object is ever deleted, so the table is the proof that an object may go.
+record ArchiveTable(PersistentMap<Long, ArchivedFile> files, PersistentMap<String, Long> released) {
+    static final ArchiveTable EMPTY = new ArchiveTable(PersistentMap.empty(), PersistentMap.empty());
+
+    ArchiveTable after(StateChange.FileArchived change) {
+        var file = change.file();
+        var left = files;
+        if (!left.isEmpty() && file.to() <= left.lastKey()) return this;
+        while (!left.isEmpty() && left.tailMap(left.lastKey()).values().stream().allMatch(file::covers))
+            left = left.without(left.lastKey());
+        return new ArchiveTable(left.with(file.to(), file), released.without(file.object()));
+    }
+
+    ArchiveTable after(StateChange.FilesDropped change) {
+        var left = files;
+        for (long end : change.ends()) left = left.without(end);
+        return new ArchiveTable(left, released);
+    }
+
+    ArchiveTable after(StateChange.ObjectsReleased change) {
+        var all = released;
+        for (var object : change.objects()) all = all.with(object, change.millis());
+        return new ArchiveTable(files, all);
+    }
+
+    ArchiveTable after(StateChange.ObjectsForgotten change) {
+        var left = released;
+        for (var object : change.objects()) left = left.without(object);
+        return new ArchiveTable(files, left);
+    }
+}
