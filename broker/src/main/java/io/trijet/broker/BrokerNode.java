@@ -198,16 +198,16 @@ public final class BrokerNode implements AutoCloseable {
     }
 
     /// Stops acknowledging, forces what was appended and answers what can be answered, also of what was handed
-    /// over. Whoever asks from now on is sent away. `whenDrained` runs on a lane, or here if all that was done
-    /// before: a node may be told to leave more than once.
+    /// over. Open transactions get a second to end; whoever asks after that is sent away. `whenDrained` runs on a
+    /// lane, or here if all that was done before: a node may be told to leave more than once.
     public void drain(Runnable whenDrained) {
         var _ = drained.thenRun(whenDrained);
         if (!isDraining.compareAndSet(false, true)) return;
         quotas.close();
-        replicas.drain(() -> forwarder.whenAnswered(() -> {
+        router.finishTransactions(() -> replicas.drain(() -> forwarder.whenAnswered(() -> {
             detector.leave();
             drained.complete(null);
-        }));
+        })));
     }
 
     /// `listener` hears, on a lane, why clients are to be shut out (their connections closed, new ones

@@ -19,10 +19,12 @@ import io.trijet.protocol.access.SuperUserFile;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.name.Language;
+import io.trijet.protocol.name.QuotaKind;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
@@ -36,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -369,6 +372,25 @@ final class AccessTest {
         create(TEAM_B);
         assertThat(client(0, ADMIN).sendMessage("orders", "second").code()).isZero();
         assertThat(consumer.await(waiting).code()).isZero();
+    }
+
+    @Test
+    void a_pull_that_a_quota_held_keeps_its_signature_although_it_commits_nothing() {
+        create(TEAM_A);
+        allow(TEAM_A, "Topic:*", "Pub", "Sub");
+        allow(TEAM_A, "Group:*", "Sub");
+        var consumer = client(0, TEAM_A);
+        for (int i = 0; i < 20; i++) consumer.sendMessage("orders", "m" + i);
+        var quota = new SettingsChange(new TreeMap<>(Map.of(QuotaKind.MESSAGES_OUT.key(), "5/s")), List.of());
+        client(0, ADMIN).ask(RequestCode.CHANGE_SETTINGS, Fields.of("scope", "topic:orders"), quota.encode());
+        var pull = ConsumerWorld.pull("cg", "orders", 0, 0, 7, 15_000, "*", 1);
+        consumer.ask(RequestCode.PULL_MESSAGE, pull);
+
+        int held = consumer.send(RequestCode.PULL_MESSAGE, pull);
+        create(TEAM_B);
+
+        assertThat(consumer.isAnswered(held)).isFalse();
+        assertThat(consumer.await(held).code()).isZero();
     }
 
     @Test

@@ -10,10 +10,13 @@ import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.name.QuotaKind;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
@@ -92,6 +95,77 @@ final class CopiesTest {
         return page.messages().stream()
                 .map(message -> TestClient.text(MessageCodec.body(message, 0)))
                 .toList();
+    }
+
+    /// A node that has no replica of the shard, whose topic `T` has 100 messages. It forwards pulls.
+    private TestCluster.Node nodeWithoutReplica() {
+        cluster.start();
+        var client = new TestClient(cluster, cluster.node(0), SHARD);
+        for (int i = 0; i < 100; i++) client.sendMessage("T", "m" + i);
+        var group = TestClient.bytes("{\"groupName\":\"g\"}");
+        assertThat(client.ask(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, group)
+                        .code())
+                .isZero();
+        keepThreeCopies();
+        cluster.pass(Duration.ofSeconds(5));
+        return cluster.nodes.stream()
+                .filter(node -> !keeping().contains(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private TestCluster.Node leader() {
+        return keeping().stream().filter(node -> node.leads(SHARD)).findFirst().orElseThrow();
+    }
+
+    private static Fields pullThatCommits(long offset) {
+        int flags = PullSysFlag.COMMIT_OFFSET | PullSysFlag.SUSPEND | PullSysFlag.SUBSCRIPTION;
+        return ConsumerWorld.pull("g", "T", 0, offset, flags, 15_000, "*", 1);
+    }
+
+    private void assertThatThePullDoesNotUndoALaterCommit(TestClient consumer, int pull, Runnable release) {
+        var progress = Fields.of("consumerGroup", "g", "topic", "T", "queueId", "0", "commitOffset", "70");
+        var direct = new TestClient(cluster, leader(), SHARD);
+        assertThat(direct.ask(RequestCode.UPDATE_CONSUMER_OFFSET, progress).code())
+                .isZero();
+        assertThat(consumer.isAnswered(pull)).isFalse();
+
+        release.run();
+
+        assertThat(consumer.await(pull).code()).isZero();
+        assertThat(TestClient.field(direct.ask(RequestCode.QUERY_CONSUMER_OFFSET, progress), "offset"))
+                .isEqualTo("70");
+    }
+
+    @Test
+    void a_pull_that_a_quota_held_and_that_is_then_forwarded_does_not_move_the_group_back() {
+        var consumer = new TestClient(cluster, nodeWithoutReplica(), SHARD);
+        var quota = new SettingsChange(new TreeMap<>(Map.of(QuotaKind.MESSAGES_OUT.key(), "6/s")), List.of());
+        var operator = new TestClient(cluster, cluster.node(0));
+        assertThat(operator.ask(RequestCode.CHANGE_SETTINGS, Fields.of("scope", "topic:T"), quota.encode())
+                        .code())
+                .isZero();
+        cluster.pass(Duration.ofSeconds(1));
+        consumer.ask(RequestCode.PULL_MESSAGE, pullThatCommits(0));
+
+        int held = consumer.send(RequestCode.PULL_MESSAGE, pullThatCommits(32));
+
+        assertThatThePullDoesNotUndoALaterCommit(consumer, held, () -> {});
+    }
+
+    @Test
+    void a_pull_that_waited_for_the_leader_does_not_move_the_group_back() {
+        var without = nodeWithoutReplica();
+        var consumer = new TestClient(cluster, without, SHARD);
+        consumer.ask(RequestCode.PULL_MESSAGE, pullThatCommits(0));
+        var leader = leader().config.self();
+        cluster.network.breakConnection(without.config.self(), leader);
+        cluster.network.cut(without.config.self(), leader);
+        cluster.pass(Duration.ofMillis(20));
+
+        int parked = consumer.send(RequestCode.PULL_MESSAGE, pullThatCommits(32));
+
+        assertThatThePullDoesNotUndoALaterCommit(consumer, parked, cluster.network::healAll);
     }
 
     @Test

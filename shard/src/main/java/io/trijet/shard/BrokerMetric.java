@@ -68,6 +68,7 @@ public enum BrokerMetric implements Metric {
     FORWARDED_WAITING(Kind.GAUGE, Unit.COUNT, "Requests that wait for the answer of a leader on another node."),
     FORWARDED_UNKNOWN(Unit.COUNT, "Requests that were handed over and whose outcome is not known."),
     FORWARDED_BACK(Unit.COUNT, "Requests that were handed over and came back undone."),
+    ONE_WAY_REQUESTS_ABANDONED(Unit.COUNT, "One-way requests that no leader confirmed in time: they may be lost."),
     FORWARDED_TWICE(Unit.COUNT, "Requests of other nodes that came once more and were not served again."),
     REQUESTS_PARKED(Unit.COUNT, "Requests that had to wait for their broker name to have a leader."),
     REQUESTS_NOT_PARKED(Unit.COUNT, "Requests refused because too many wait for a leader."),

@@ -7,6 +7,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.BatchBody;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.simulation.checker.SendOutcome;
@@ -55,7 +56,11 @@ final class SendProtocol {
                 .add("c", "TBW102")
                 .add("d", queues)
                 .add("e", load.queue.queueId())
-                .add("f", 0)
+                .add(
+                        "f",
+                        properties.contains(PropertyNames.TRANSACTION_PREPARED)
+                                ? MessageSysFlag.TRANSACTION_PREPARED
+                                : 0)
                 .add("g", bornNanos / RunPlan.MILLI)
                 .add("h", 0)
                 .add("i", properties.encodedText())

@@ -15,6 +15,7 @@ import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.forward.Forwarder;
+import io.trijet.shard.forward.OneWayRequests;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
@@ -68,10 +69,14 @@ public final class RequestProcessor {
         pendingRequests = new PendingRequests(elsewhere.parked, context.lane(), clock);
     }
 
-    /// Nothing new is taken, and nobody who waits for a leader will be served.
+    /// Sends clients to other nodes from now on, including those that wait for a leader. One-way requests are still
+    /// passed on to the leader, because their senders would not notice a rejection.
     public void leave() {
         isLeaving = true;
-        pendingRequests.takeAll().forEach(this::turnAway);
+        for (var request : pendingRequests.takeAll()) {
+            if (OneWayRequests.isAdopted(request)) serveElsewhere(request);
+            else turnAway(request);
+        }
     }
 
     /// Any thread.
@@ -98,9 +103,14 @@ public final class RequestProcessor {
 
     private void serve(ArrivedRequest request) {
         boolean isForLeader = request.command().needsLeader() || !keepsMessages();
-        if (isForLeader && !isLeaving && !leadsAndServes()) serveElsewhere(request);
+        boolean isAccepted = !isLeaving || OneWayRequests.isUnattended(request);
+        if (isForLeader && isAccepted && !leadsAndServes()) serveElsewhere(adopted(request));
         else if (isServing.getAsBoolean() && keepsMessages()) serveHere(request);
         else turnAway(request);
+    }
+
+    private ArrivedRequest adopted(ArrivedRequest request) {
+        return elsewhere.forwarder.oneWayRequests().adopt(request);
     }
 
     /// A leader that is to give up its copy leads until the new voters have theirs, which may take hours.
@@ -116,7 +126,7 @@ public final class RequestProcessor {
     private void serveHere(ArrivedRequest request) {
         boolean isTooEarly =
                 request.command().by() == By.LEADER_OF_SAFE_TERM && leadsAndServes() && !leadership.isTermSafe();
-        if (isTooEarly) awaitTerm(request);
+        if (isTooEarly) awaitTerm(adopted(request));
         else dispatch(request);
     }
 
@@ -167,14 +177,20 @@ public final class RequestProcessor {
         boolean isElected = context.config().electsLeaders();
         if (isElected && request.command().by() == By.PRESENT_LEADER)
             request.refuse(ResponseCode.SYSTEM_ERROR, "nobody leads here just now: tell it again in a moment");
-        else if (isElected && !isLeaving) park(request);
+        else if (isElected && (!isLeaving || awaitsSuccessor(request))) park(request);
         else if (isServing.getAsBoolean()) serveHere(request);
         else turnAway(request);
     }
 
+    /// A node that shuts down stays for the one-way requests that it adopted, if another node can take them.
+    private boolean awaitsSuccessor(ArrivedRequest request) {
+        return OneWayRequests.isAdopted(request) && context.config().members().size() > 1;
+    }
+
     /// A client's request could not be handed over, and nothing of it left this node: it may still be served,
     /// here or by the next leader.
-    public void unsent(ArrivedRequest own, NodeId unreached) {
+    public void unsent(ArrivedRequest returned, NodeId unreached) {
+        var own = returned.delayed();
         if (leadsAndServes()) serveHere(own);
         else if (leadership.leader().equals(Optional.of(unreached))) serveWithoutLeader(own);
         else serveElsewhere(own);
@@ -197,7 +213,7 @@ public final class RequestProcessor {
 
     private void park(ArrivedRequest request) {
         var wait = request.content() instanceof Request.Send ? Limit.SEND_PARKING : Limit.REQUEST_BUDGET;
-        hasParked(pendingRequests.park(request.own(), deadline(request, wait)), request);
+        hasParked(pendingRequests.park(request.delayed().own(), deadline(request, wait)), request);
     }
 
     /// Where an operator promotes, the first record may wait for a replica that does not come: then the handler

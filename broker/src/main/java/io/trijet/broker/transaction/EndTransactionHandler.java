@@ -12,6 +12,7 @@ import io.trijet.replication.Leadership;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.message.MessageWriter;
@@ -25,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Takes what producers decide on their half messages (RocketMQ: `EndTransactionProcessor`).
 ///
-/// Owned by the shard's lane. The first decision counts; later ones change nothing. Producers send theirs
-/// one-way: one that is refused or lost is settled by the next check.
+/// Owned by the shard's lane. The first decision counts; later ones change nothing. So a decision that is not
+/// safe yet when this node stops leading goes to the next leader. Producers send theirs one-way: one that is rejected,
+/// or lost in a crash, is settled by the next check.
 final class EndTransactionHandler implements Feature {
     /// Decisions that wait for the index at most; one more is left to the next check.
     static final int MAX_WAITING = 10_000;
@@ -66,7 +68,8 @@ final class EndTransactionHandler implements Feature {
     @Override
     public void leadership(Leadership changed) {
         decisions.begin();
-        while (!waiting.isEmpty() && !leadership.isHere()) refuseElsewhere(waiting.removeFirst().exchange);
+        while (!waiting.isEmpty() && !leadership.isHere())
+            waiting.removeFirst().exchange.askAgain();
     }
 
     private void end(Request.EndTransaction request, Exchange exchange) {
@@ -76,7 +79,7 @@ final class EndTransactionHandler implements Feature {
         if (!isDecided) {
             exchange.answer(Response.ok()); // The producer does not know yet: it will be asked.
         } else if (!leadership.isHere()) {
-            refuseElsewhere(exchange);
+            exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.refusal());
         } else if (parts.writer().physicalOffset(position) != request.physicalOffset()
                 || position >= parts.log().end()) {
             var why = "there is no message at physical offset " + request.physicalOffset();
@@ -87,10 +90,6 @@ final class EndTransactionHandler implements Feature {
             waiting.addLast(new Decision(request, position, exchange));
             if (waiting.size() == 1) decideSome();
         }
-    }
-
-    private void refuseElsewhere(Exchange exchange) {
-        exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.refusal());
     }
 
     private void refuse(Exchange exchange, Response answer) {
@@ -138,13 +137,20 @@ final class EndTransactionHandler implements Feature {
     }
 
     private void decide(Decision decision, StoredMessage half) {
-        AppendListener waiter = outcome -> decision.exchange.endStored(
-                outcome,
-                "leadership was lost while a transaction was decided",
-                () -> decision.exchange.answer(Response.ok()));
+        AppendListener waiter = outcome -> stored(decision.exchange, outcome);
         boolean isCommit = decision.request.outcome() == MessageSysFlag.TRANSACTION_COMMIT;
         SendCapacity.@Nullable Refusal full =
                 isCommit ? decisions.commit(half, waiter) : decisions.rollBack(half, waiter);
         if (full != null) decision.exchange.refuse(full.code(), full.remark());
+    }
+
+    /// Only an elected successor is sure to have the same half message at that position.
+    private void stored(Exchange exchange, AppendOutcome outcome) {
+        if (outcome == AppendOutcome.UNKNOWN && context.config().electsLeaders()) exchange.askAgain();
+        else
+            exchange.endStored(
+                    outcome,
+                    "leadership was lost while a transaction was decided",
+                    () -> exchange.answer(Response.ok()));
     }
 }

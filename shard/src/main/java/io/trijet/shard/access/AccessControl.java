@@ -161,7 +161,7 @@ public final class AccessControl {
     /// Why a request that was admitted by `before`, and waited, is not served now. Of requests without a body.
     public Optional<Response> revoked(AccessTable before, ArrivedRequest request) {
         if (settings.mode() != AccessMode.ENFORCING || table() == before) return Optional.empty();
-        return denial(table(), request.withBody(Response.NO_BODY), settings.isAudited());
+        return denial(table(), request.asSigned().withBody(Response.NO_BODY), settings.isAudited());
     }
 
     /// Why a change of users or policies is not made, whatever the mode, and whichever node let it in: one of an

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 /// `ServedRequests`.
 ///
 /// Owned by the lane `forward`; `forward` may be called from any thread. A request is never sent again while
-/// it may have been executed: if its answer does not come in time, or the leader's node is lost or hangs, the
-/// client's connection is closed and the client decides. If the leader's node is not connected, or gives the
-/// request back unexecuted, it returns to its shard, which forwards it to the next leader or lets it wait for
-/// one.
+/// it may have been executed, unless it is repeatable: if its answer does not come in time, or the leader's node is
+/// lost or hangs, the client's connection is closed and the client decides. If the leader's node is not connected, or
+/// gives the request back unexecuted, it returns to its shard, which forwards it to the next leader or lets it wait
+/// for one.
 public final class Forwarder {
     private static final String CHANNEL = NodeConfig.FORWARD_CHANNEL;
 
@@ -62,6 +62,8 @@ public final class Forwarder {
     private final Map<Long, Waiting> waiting = new HashMap<>();
     private final Set<NodeId> connected = new HashSet<>();
     private final ServedRequests served;
+    private final OneWayRequests oneWay;
+    private final boolean electsLeaders;
     private volatile List<ShardEndpoint> shards = List.of();
     private long nextId;
     /// The last time a request was forwarded, or could have been without need.
@@ -75,6 +77,8 @@ public final class Forwarder {
         served = new ServedRequests(config, environment, lane);
         var limits = config.limits();
         room = new PendingRoom("forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
+        oneWay = new OneWayRequests(limits, meter);
+        electsLeaders = config.electsLeaders();
         budgetNanos = limits.get(Limit.REQUEST_BUDGET);
         boot = environment.randomness().nextLong();
     }
@@ -82,6 +86,10 @@ public final class Forwarder {
     /// The shards in the order of their numbers. Before `start`, and when one was added.
     public void open(List<? extends ShardEndpoint> entrances) {
         shards = List.copyOf(entrances);
+    }
+
+    public OneWayRequests oneWayRequests() {
+        return oneWay;
     }
 
     /// Starts to receive.
@@ -141,11 +149,12 @@ public final class Forwarder {
         meter.set(BrokerMetric.FORWARDED_WAITING, waiting.size());
     }
 
-    /// Runs on the lane once no request waits for an answer: within the request budget, if none is forwarded
-    /// meanwhile. Any thread.
+    /// For a shutdown: runs on the lane once no forwarded or adopted request waits for an answer. That is within the
+    /// request budget, if none is forwarded meanwhile. Any thread.
     public void whenAnswered(Runnable then) {
+        oneWay.close();
         lane.post(() -> {
-            if (waiting.isEmpty()) then.run();
+            if (waiting.isEmpty() && oneWay.isEmpty()) then.run();
             else lane.at(clock.nanos() + LOOK_NANOS, () -> whenAnswered(then));
         });
     }
@@ -195,10 +204,16 @@ public final class Forwarder {
     private void giveUp(long id) {
         var one = take(id);
         if (one == null) return;
+        unknown(one, "the leader on " + one.leader + " did not answer in time: the outcome is not known");
+    }
+
+    /// The request may or may not have been executed.
+    private void unknown(Handed one, String why) {
         meter.add(BrokerMetric.FORWARDED_UNKNOWN, 1);
-        one.request
-                .connection()
-                .close("the leader on " + one.leader + " did not answer in time: the outcome is not known");
+        boolean hasTime = clock.nanos() - one.request.arrivedNanos() < budgetNanos;
+        if (electsLeaders && one.isForLeader && one.request.isRepeatable() && hasTime)
+            shards.get(one.shard).unsent(one.request, one.leader);
+        else one.request.connection().close(why);
     }
 
     private void answered(NodeId from, ForwardedMessage.Answer answer) {
@@ -208,9 +223,7 @@ public final class Forwarder {
 
     private void closed(NodeId from, ForwardedMessage.Closed closed) {
         var one = mine(from, closed);
-        if (one == null) return;
-        meter.add(BrokerMetric.FORWARDED_UNKNOWN, 1);
-        one.request.connection().close("the leader on " + from + " cannot say what became of a request");
+        if (one != null) unknown(one, "the leader on " + from + " cannot say what became of a request");
     }
 
     private void givenBack(NodeId from, ForwardedMessage.GivenBack back) {

@@ -20,7 +20,7 @@ public interface ShardEndpoint {
     void answered(Frame answer, Connection client);
 
     /// The shard's leader, to whom a request was to be handed over, cannot be reached: nothing of the request
-    /// was sent. `own` is the callee's.
+    /// was sent, or it is repeatable. `own` is the callee's.
     void unsent(ArrivedRequest own, NodeId leader);
 
     /// `by`, to whom a request was handed over, does not lead the shard and did nothing of it. `own` is

@@ -28,6 +28,8 @@ public record ArrivedRequest(
         Connection connection,
         long arrivedNanos) {
     private static final long FORWARDED_HOLD_NANOS = 1_500_000_000L;
+    private static final String COMMIT_OFFSET = "commitOffset";
+    private static final String SIGNED_COMMIT_OFFSET = "trijetSignedCommitOffset";
 
     /// Which user it says it is of; null if it is not signed.
     public @Nullable String user() {
@@ -40,6 +42,12 @@ public record ArrivedRequest(
 
     public boolean isOneWay() {
         return format.isOneWay();
+    }
+
+    /// True if executing it twice has the same effect as once, so that it may be forwarded again when its outcome is
+    /// unknown. Only the first decision on a transaction counts.
+    public boolean isRepeatable() {
+        return content instanceof Request.EndTransaction;
     }
 
     /// Another member handed it over, and may ask the next one if it is given back.
@@ -77,11 +85,35 @@ public record ArrivedRequest(
         return new ArrivedRequest(command, content, fields, body, format, path, arrivedNanos);
     }
 
-    /// The same after it was made to wait until `nanos`: it may take as long as one that comes then. A pull
-    /// commits nothing any more, since a later commit may have overtaken it.
+    /// The same after it was made to wait until `nanos`: it is `delayed`, and may take as long as one that arrives
+    /// then.
     public ArrivedRequest heldUntil(long nanos) {
-        var current = content instanceof Request.Pull pull ? pull.withoutProgress() : content;
-        return new ArrivedRequest(command, current, fields, body, format, connection, nanos);
+        var delayed = delayed();
+        return new ArrivedRequest(command, delayed.content, delayed.fields, body, format, connection, nanos);
+    }
+
+    /// The same after later requests may have overtaken it: a pull no longer commits an offset, which could move its
+    /// group back. This changes `fields` as well as `content`, because a forwarded request travels as its fields.
+    public ArrivedRequest delayed() {
+        if (!(content instanceof Request.Pull pull) || pull.commitOffset() < 0) return this;
+        var changed = fieldsWithCommitOffset("-1")
+                .add(SIGNED_COMMIT_OFFSET, String.valueOf(fields.get(COMMIT_OFFSET)))
+                .build();
+        return new ArrivedRequest(command, pull.withoutProgress(), changed, body, format, connection, arrivedNanos);
+    }
+
+    /// With the fields that its sender signed, which `delayed` may have changed. Only to verify the signature again.
+    public ArrivedRequest asSigned() {
+        var signed = content instanceof Request.Pull ? fields.get(SIGNED_COMMIT_OFFSET) : null;
+        return signed == null ? this : withFields(fieldsWithCommitOffset(signed).build());
+    }
+
+    private Fields.Builder fieldsWithCommitOffset(String offset) {
+        var copy = Fields.builder();
+        fields.forEach((name, value) -> {
+            if (!name.equals(COMMIT_OFFSET) && !name.equals(SIGNED_COMMIT_OFFSET)) copy.add(name, value);
+        });
+        return copy.add(COMMIT_OFFSET, offset);
     }
 
     /// Answers at once, where nobody handles it.

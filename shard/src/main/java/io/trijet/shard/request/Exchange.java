@@ -51,10 +51,10 @@ public final class Exchange {
     }
 
     /// Whoever may answer changed meanwhile: the question goes where it would go if it came only now. Only for
-    /// those without a body, of which nothing was done.
+    /// those that need no body, and that were not executed or are repeatable.
     public void askAgain() {
         markAnswered();
-        again.accept(request);
+        again.accept(request.withBody(Response.NO_BODY));
     }
 
     /// Ends an exchange for which something was stored, which counts also if it is not safe yet: `answer` tells so.

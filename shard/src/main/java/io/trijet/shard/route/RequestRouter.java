@@ -37,6 +37,7 @@ public final class RequestRouter {
     private final RequestFrames frames;
     private final Quotas quotas;
     private final Lane lane;
+    private final HalfMessageGate halfMessages = new HalfMessageGate();
     private volatile List<ShardEndpoint> shards = List.of();
 
     /// `lane` is the first shard's.
@@ -60,6 +61,11 @@ public final class RequestRouter {
         shards = List.copyOf(entrances);
     }
 
+    /// For a shutdown: admits no new transaction, and runs `then` once the open ones have had time to end.
+    public void finishTransactions(Runnable then) {
+        halfMessages.close(lane, then);
+    }
+
     /// Takes one frame of a client, which came to the address of the shard with the number `address`. Its bytes
     /// are needed during the call only.
     public void handle(Frame frame, Connection connection, int address) {
@@ -74,7 +80,9 @@ public final class RequestRouter {
             return;
         }
         switch (request.command().scope()) {
-            case BROKER -> askWithinQuotas(addressing.shardOf(request, address), request);
+            case BROKER -> {
+                if (halfMessages.admit(request)) askWithinQuotas(addressing.shardOf(request, address), request);
+            }
             case NODE -> {
                 if (request.content() instanceof ConsumerRequest.SendHeartbeat(var heartbeat))
                     quotas.heartbeat(heartbeat.clientId(), request.connection());

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.forward;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.Connection;
+import io.trijet.environment.Lane;
+import io.trijet.environment.Meter;
+import io.trijet.protocol.Command.By;
+import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.config.BrokerLimits;
+import io.trijet.shard.config.Limit;
+import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.CloseListeners;
+import io.trijet.shard.request.PendingRoom;
+import java.lang.foreign.MemorySegment;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// The one-way requests that this node has adopted: it waits for the leader's response in the client's place. Any
+/// thread.
+///
+/// An adopted request is a two-way request on a connection of its own. So it goes to the next leader if it is returned,
+/// and it outlives the client's connection. Without that a change of leader would drop it, and its sender would never
+/// know. Adopted requests use at most half of the forwarding limits, so that they cannot crowd out clients that wait;
+/// the rest stay one-way.
+public final class OneWayRequests {
+    private final PendingRoom room;
+    private final Meter meter;
+    private volatile boolean isClosed;
+
+    OneWayRequests(BrokerLimits limits, Meter meter) {
+        this.meter = meter;
+        room = new PendingRoom(
+                "forwarded", limits.count(Limit.MAX_FORWARDED) / 2, limits.get(Limit.MAX_FORWARDED_BYTES) / 2);
+    }
+
+    /// The adopted form of a one-way request that needs the leader; any other request as it is. An offset commit is not
+    /// adopted: a second attempt could undo a later commit.
+    public ArrivedRequest adopt(ArrivedRequest request) {
+        var command = request.command();
+        boolean isEligible = request.isOneWay() && command.needsLeader() && command.by() != By.PRESENT_LEADER;
+        long bytes = request.body().byteSize();
+        if (!isEligible || isClosed || !room.take(bytes)) return request;
+        return request.askedBy(new Adoption(request.remote(), bytes));
+    }
+
+    /// True if its sender does not wait for a response, and so would not notice a rejection.
+    public static boolean isUnattended(ArrivedRequest request) {
+        return request.isOneWay() || isAdopted(request);
+    }
+
+    public static boolean isAdopted(ArrivedRequest request) {
+        return request.connection() instanceof Adoption;
+    }
+
+    /// Adopts no more requests, so that a steady stream of them cannot delay a shutdown.
+    void close() {
+        isClosed = true;
+    }
+
+    boolean isEmpty() {
+        return room.count() == 0;
+    }
+
+    /// The connection of one adopted request. It discards the response.
+    private final class Adoption implements Connection {
+        private final Address client;
+        private final long bytes;
+        private final AtomicBoolean hasEnded = new AtomicBoolean();
+        private final CloseListeners closings = new CloseListeners();
+
+        private Adoption(Address client, long bytes) {
+            this.client = client;
+            this.bytes = bytes;
+        }
+
+        @Override
+        public Address remote() {
+            return client;
+        }
+
+        @Override
+        public void push(MemorySegment response) {
+            end();
+        }
+
+        @Override
+        public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
+            whenDone.run();
+            end();
+        }
+
+        @Override
+        public void close(String why) {
+            if (end()) meter.add(BrokerMetric.ONE_WAY_REQUESTS_ABANDONED, 1);
+        }
+
+        @Override
+        public void onClosed(Lane lane, Runnable whenClosed) {
+            closings.add(lane, whenClosed);
+        }
+
+        /// True for the first caller.
+        private boolean end() {
+            if (hasEnded.getAndSet(true)) return false;
+            room.give(bytes);
+            closings.end();
+            return true;
+        }
+    }
+}
