@@ -121,7 +121,7 @@ public final class TopicAdministration implements Feature {
     }
 
     /// What the request says of attributes is a change of those that the topic has: on a broker name that lacks the
-    /// topic, of those that it has elsewhere. A request without a broker name leaves a FIFO topic where it is.
+    /// topic, of those that it has elsewhere.
     private void put(List<TopicConfig> wanted, BrokerScope scope, Exchange exchange) {
         var changed = new ArrayList<TopicConfig>();
         int created = topics.createdCount();
@@ -129,8 +129,7 @@ public final class TopicAdministration implements Feature {
             var each = catalog().topicOnEach(config.added().open(), topic.name());
             if (each.isEmpty()) created++;
             var inherited = TopicRules.inheritedAttributes(each);
-            boolean staysPut = scope.isAll() && TopicConfig.isAnyFifo(each.values());
-            for (var broker : staysPut ? List.copyOf(each.keySet()) : scope.names()) {
+            for (var broker : scope.names()) {
                 var known = each.get(broker);
                 var before = known == null ? inherited : known.attributes();
                 var after = topic.withAttributes(Attributes.changed(before, topic.attributes()));

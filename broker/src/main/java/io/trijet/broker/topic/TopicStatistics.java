@@ -3,6 +3,7 @@ package io.trijet.broker.topic;
 
 import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.MessageQueue;
@@ -14,10 +15,17 @@ import io.trijet.shard.statistics.TrafficStatistics;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.TreeMap;
 
 /// Answers queries for the offset ranges of a topic's queues in this shard (202). Owned by the shard's lane.
 public final class TopicStatistics implements Feature {
+    /// So many index entries are read for an estimate of a topic's size.
+    private static final int SAMPLES = 64;
+
     private final String brokerName;
     private final ConsumeQueues queues;
     private final MessageFinder finder;
@@ -56,6 +64,35 @@ public final class TopicStatistics implements Feature {
                     new TopicStats.QueueRange(queues.minOffset(queue), max, finder.storeTimestampOf(queue, max - 1));
             ranges.put(new MessageQueue(topic.name(), brokerName, queueId), range);
         }
-        exchange.answer(Response.ok(new TopicStats(ranges, statistics.putPerSecond(topic.name())).encode()));
+        var body = new TopicStats(ranges, statistics.putPerSecond(topic.name())).encode();
+        boolean wantsBytes = exchange.request().fields().get(TopicStats.ESTIMATED_BYTES_FIELD) != null;
+        exchange.answer(new Response(ResponseCode.SUCCESS, null, wantsBytes ? estimate(ranges) : Fields.NONE, body));
+    }
+
+    /// The number of messages times the average size of some that are spread evenly over all queues. No field if none
+    /// of those can be read.
+    private Fields estimate(Map<MessageQueue, TopicStats.QueueRange> ranges) {
+        long count = ranges.values().stream()
+                .mapToLong(range -> range.maxOffset() - range.minOffset())
+                .sum();
+        long stride = Math.max(1, Math.ceilDiv(count, SAMPLES));
+        var sizes = new LongSummaryStatistics();
+        long skipped = 0;
+        for (var entry : ranges.entrySet()) {
+            var queue = new QueueKey(entry.getKey().topic(), entry.getKey().queueId());
+            long offset = entry.getValue().minOffset() + skipped;
+            for (; offset < entry.getValue().maxOffset(); offset += stride) sample(queue, offset, sizes);
+            skipped = offset - entry.getValue().maxOffset();
+        }
+        if (count > 0 && sizes.getCount() == 0) return Fields.NONE;
+        return Fields.of(TopicStats.ESTIMATED_BYTES_FIELD, Long.toString((long) (count * sizes.getAverage())));
+    }
+
+    private void sample(QueueKey queue, long queueOffset, LongSummaryStatistics sizes) {
+        try {
+            queues.get(queue, queueOffset).ifPresent(entry -> sizes.accept(entry.size()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("message " + queueOffset + " of queue " + queue, e);
+        }
     }
 }

@@ -51,6 +51,17 @@ final class SizedTopicsTest {
     }
 
     @Test
+    void a_tool_gets_an_estimate_of_the_room_that_a_topic_takes() {
+        world.createTopic("logs", QUEUES);
+        for (int i = 0; i < 200; i++) world.send("logs", i < 150 ? 0 : 1, "b".repeat(i < 150 ? 1_000 : 5_000));
+        var fields = Fields.of("topic", "logs", TopicStats.ESTIMATED_BYTES_FIELD, "true");
+        var answer = world.ask(world.leader(), world.connect(), RequestCode.GET_TOPIC_STATS_INFO, fields);
+
+        assertThat(Long.valueOf(answer.fields().get(TopicStats.ESTIMATED_BYTES_FIELD)))
+                .isBetween(400_000L, 480_000L);
+    }
+
+    @Test
     void the_oldest_go_on_every_replica_whoever_leads() {
         world.createTopic("logs", QUEUES, "+reserve.size=1MiB");
         world.createTopic("plain", QUEUES);

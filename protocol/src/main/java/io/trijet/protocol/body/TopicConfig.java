@@ -37,6 +37,11 @@ public record TopicConfig(
         return onEach.stream().anyMatch(TopicConfig::isFifo);
     }
 
+    /// With this many queues for producers. Consumers go on reading the queues that producers no longer fill.
+    public TopicConfig withWriteQueues(int count) {
+        return new TopicConfig(name, Math.max(count, readQueues), count, permission, sysFlag, ordered, attributes);
+    }
+
     @Override
     public TopicConfig defaults() {
         return fromJson(JsonObject.builder().put("topicName", name).build());

@@ -48,8 +48,14 @@ record ConfigPlan<C extends NamedConfig<C>>(
         all.putAll(values);
         var origin = elsewhere.orElseGet(() -> settings.usual().apply(name));
         Map<Change, List<String>> different = new LinkedHashMap<>();
+        boolean staysPut = present.values().stream()
+                .map(configs -> configs.get(name))
+                .filter(Objects::nonNull)
+                .anyMatch(config ->
+                        settings.staysPut().test(config) || settings.staysPut().test(settings.with(all, config)));
         present.forEach((broker, configs) -> {
             var before = configs.get(name);
+            if (before == null && staysPut) return;
             var after = settings.with(all, before == null ? origin : before);
             var change = before == null
                     ? Change.of(Kind.MAKE, settings.what(), name, settings.unusual(after))

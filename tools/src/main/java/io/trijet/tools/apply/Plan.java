@@ -5,6 +5,8 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.tools.apply.Change.Kind;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.TopicAdmin;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -16,7 +18,11 @@ import java.util.stream.Stream;
 /// Each step can be done twice, and what is done is not planned again: after an interruption the same files are
 /// applied once more.
 public record Plan(
-        SettingsPlan settings, AccessPlan access, ConfigPlan<GroupConfig> groups, ConfigPlan<TopicConfig> topics) {
+        SettingsPlan settings,
+        AccessPlan access,
+        ConfigPlan<GroupConfig> groups,
+        ConfigPlan<TopicConfig> topics,
+        List<TopicChange> topicChanges) {
     /// Of one request.
     private static final int MOST = 100;
 
@@ -24,13 +30,29 @@ public record Plan(
     /// is done: it is never deleted.
     public static Plan of(WantedState wanted, PresentState present, boolean prunes, String self) throws Failure {
         var faults = new Faults();
+        var topics = ConfigPlan.of(Settings.OF_TOPIC, wanted.topics(), present.topics(), prunes);
         var plan = new Plan(
                 SettingsPlan.of(wanted.settings(), present.settings(), prunes),
                 AccessPlan.of(wanted, present, prunes, self, faults),
                 ConfigPlan.of(Settings.OF_GROUP, wanted.groups(), present.groups(), prunes),
-                ConfigPlan.of(Settings.OF_TOPIC, wanted.topics(), present.topics(), prunes));
+                topics,
+                topicChanges(topics, present));
         faults.check();
         return plan;
+    }
+
+    private static List<TopicChange> topicChanges(ConfigPlan<TopicConfig> topics, PresentState present) {
+        var after = new TreeMap<String, SortedMap<String, TopicConfig>>();
+        topics.puts().forEach((broker, configs) -> {
+            for (var topic : configs)
+                after.computeIfAbsent(topic.name(), name -> TopicAdmin.onEach(name, present.topics()))
+                        .put(broker, topic);
+        });
+        for (var name : topics.deletions()) after.put(name, Collections.emptySortedMap());
+        return after.entrySet().stream()
+                .map(topic -> new TopicChange(
+                        topic.getKey(), TopicAdmin.onEach(topic.getKey(), present.topics()), topic.getValue()))
+                .toList();
     }
 
     /// In the order in which they are made; what is deleted comes last.
@@ -71,6 +93,7 @@ public record Plan(
         settings.run(admins.settings(), false);
         access.run(admins.users());
         put(groups.puts(), cluster::putGroups);
+        for (var topic : newFifoTopics()) cluster.createMissingTopic(topic);
         put(topicsWithRetention(true), cluster::putTopics);
         settings.run(admins.settings(), true);
         settings.delete(admins.settings());
@@ -78,6 +101,16 @@ public record Plan(
         for (var topic : topics.deletions()) cluster.deleteTopic(topic);
         for (var group : groups.deletions()) cluster.deleteGroup(group, false);
         access.delete(admins.users());
+    }
+
+    /// Each is created on all broker names in one step: the next run would not add those that an interrupted one left
+    /// out.
+    private List<TopicConfig> newFifoTopics() {
+        return topicChanges.stream()
+                .filter(change -> change.before().isEmpty())
+                .map(change -> change.after().firstEntry().getValue())
+                .filter(TopicConfig::isFifo)
+                .toList();
     }
 
     /// Topics to put, by broker name, that have a time of their own afterwards, or those that have none.

@@ -11,13 +11,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// The keys that a file has for each topic, or for each consumer group. What a file does not name stays as it is.
 ///
 /// `usual` is what a name has before anything is set, `initial` what is set for a new one unless the file says
-/// otherwise.
+/// otherwise. One that exists and `staysPut` is not created on the broker names that lack it.
 record Settings<C extends NamedConfig<C>>(
-        String what, Function<String, C> usual, Map<String, String> initial, List<Setting<C>> all) {
+        String what,
+        Function<String, C> usual,
+        Map<String, String> initial,
+        Predicate<C> staysPut,
+        List<Setting<C>> all) {
     private static final String TYPE = "message.type";
     private static final String UNTYPED = "UNSPECIFIED";
     private static final Map<String, Integer> PERMISSIONS =
@@ -27,12 +32,13 @@ record Settings<C extends NamedConfig<C>>(
             "topic",
             name -> TopicConfig.of(name, 0, Permission.READ_WRITE),
             Map.of("queues", "8"),
+            TopicConfig::isFifo,
             List.<Setting<TopicConfig>>of(
                     new Setting<>(
                             "queues",
                             Values.count(1, Integer.MAX_VALUE),
                             topic -> Integer.toString(topic.writeQueues()),
-                            Settings::withQueues),
+                            (topic, count) -> topic.withWriteQueues(Integer.parseInt(count))),
                     new Setting<>(
                             "read-queues",
                             Values.count(1, Integer.MAX_VALUE),
@@ -62,6 +68,7 @@ record Settings<C extends NamedConfig<C>>(
             "group",
             GroupConfig::named,
             Map.of(),
+            _ -> false,
             List.<Setting<GroupConfig>>of(
                     new Setting<>(
                             "consumes",
@@ -92,19 +99,6 @@ record Settings<C extends NamedConfig<C>>(
     /// One member that changes. Numbers and truth values are read from texts, too.
     static JsonObject one(String member, String value) {
         return JsonObject.builder().put(member, value).build();
-    }
-
-    /// Of a topic that shrinks, consumers go on reading the queues that producers no longer fill.
-    private static TopicConfig withQueues(TopicConfig topic, String count) {
-        int queues = Integer.parseInt(count);
-        return new TopicConfig(
-                topic.name(),
-                Math.max(queues, topic.readQueues()),
-                queues,
-                topic.permission(),
-                topic.sysFlag(),
-                topic.ordered(),
-                topic.attributes());
     }
 
     private static TreeMap<String, String> attribute(TopicConfig topic, String name, String value) {

@@ -6,12 +6,13 @@ import io.trijet.tools.apply.Change;
 import io.trijet.tools.apply.ClusterFiles;
 import io.trijet.tools.apply.Plan;
 import io.trijet.tools.apply.PresentState;
+import io.trijet.tools.apply.TopicChange;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.OwnCredentials;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -47,11 +48,11 @@ public final class ApplyCommand implements Callable<Integer> {
             description = "also delete what the cluster has and the files have not, of each kind that they name")
     private boolean prunes;
 
-    @Option(names = "--yes", description = "do not ask before something is deleted")
-    private boolean isSure;
+    @Mixin
+    private Confirmation confirmation = new Confirmation();
 
     /// What was done, or would be.
-    record Outcome(boolean dryRun, List<Change> changes) {}
+    record Outcome(boolean dryRun, List<Change> changes, List<String> warnings) {}
 
     @Override
     public Integer call() throws Failure {
@@ -62,11 +63,13 @@ public final class ApplyCommand implements Callable<Integer> {
         var self = OwnCredentials.known().map(Credentials::user).orElse("");
         var plan = Plan.of(wanted, present, prunes, self);
         plan.notes().forEach(context.output::tell);
+        var warnings = TopicChange.warnings(plan.topicChanges(), admins.cluster());
         if (isDryRun) {
-            show(plan);
+            show(plan, warnings);
+            Confirmation.print(warnings, context.output::tell);
             return plan.changes().isEmpty() ? ExitCode.DONE : ExitCode.NO;
         }
-        if (!plan.deletions().isEmpty() && !isSure) ask(plan.deletions());
+        confirm(plan.deletions(), warnings);
         try {
             plan.run(admins);
         } catch (Failure e) {
@@ -77,24 +80,28 @@ public final class ApplyCommand implements Callable<Integer> {
                             + "what was done stays: the same command does the rest",
                     e);
         }
-        show(plan);
+        show(plan, warnings);
         return ExitCode.DONE;
     }
 
-    private void ask(List<Change> deletions) throws Failure {
-        var names = deletions.stream().map(Change::toString).collect(Collectors.joining("\n"));
-        if (!Output.isTerminal())
-            throw new Failure(ExitCode.REFUSED, "this would delete\n" + names, "--yes does it; nothing was changed");
-        context.output.tell(names);
-        var question = "Delete these " + deletions.size() + ", topics with their messages? [y/N] ";
-        var answer = Optional.ofNullable(System.console()).map(console -> console.readLine("%s", question));
-        if (answer.isEmpty() || !answer.get().strip().equalsIgnoreCase("y"))
-            throw new Failure(ExitCode.REFUSED, "nothing was changed", "");
+    /// A script must pass `--yes` to prune. Of other changes it is only warned.
+    private void confirm(List<Change> deletions, List<String> warnings) throws Failure {
+        var all = new ArrayList<>(warnings);
+        if (!deletions.isEmpty()) {
+            var names = deletions.stream().map(Change::toString).collect(Collectors.joining("\n"));
+            if (!confirmation.isAvailable()) {
+                Confirmation.print(warnings, context.output::tell);
+                throw new Failure(
+                        ExitCode.REFUSED, "this would delete\n" + names, "--yes does it; nothing was changed");
+            }
+            all.addFirst("--prune deletes\n" + names);
+        }
+        confirmation.ask(all, context.output::tell);
     }
 
-    private void show(Plan plan) {
+    private void show(Plan plan, List<String> warnings) {
         var changes = plan.changes();
-        context.output.print(new Outcome(isDryRun, changes), () -> text(changes));
+        context.output.print(new Outcome(isDryRun, changes, warnings), () -> text(changes));
     }
 
     private String text(List<Change> changes) {

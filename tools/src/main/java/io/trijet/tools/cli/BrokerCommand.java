@@ -3,8 +3,11 @@ package io.trijet.tools.cli;
 
 import io.trijet.api.answer.BrokerNames;
 import io.trijet.api.answer.BrokerNames.BrokerName;
+import io.trijet.tools.apply.OrderWarnings;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.ClusterAdmin;
+import io.trijet.tools.wire.TopicAdmin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -72,17 +75,40 @@ public final class BrokerCommand {
     @Command(
             description = {
                 "Sends producers to the other broker names. Consumers read what is there, and retention deletes it: for the",
-                "first one, which every node has, in a large cluster."
+                "first one, which every node has, in a large cluster. The keys that FIFO topics have there move to other queues."
             })
-    int close(@Mixin NodesContext context, @Parameters(paramLabel = "NAME") String name) throws Failure {
-        context.admin().offerToProducers(name, false);
+    int close(
+            @Mixin NodesContext context, @Mixin Confirmation confirmation, @Parameters(paramLabel = "NAME") String name)
+            throws Failure {
+        offer(context, confirmation, name, false);
         return context.done(Map.of("closed", name), "producers send to the other broker names within 30 s");
     }
 
-    @Command(description = "Lets producers send to a broker name again that was closed.")
-    int open(@Mixin NodesContext context, @Parameters(paramLabel = "NAME") String name) throws Failure {
-        context.admin().offerToProducers(name, true);
+    @Command(
+            description =
+                    "Lets producers send to a broker name again that was closed. Keys of FIFO topics return to it.")
+    int open(
+            @Mixin NodesContext context, @Mixin Confirmation confirmation, @Parameters(paramLabel = "NAME") String name)
+            throws Failure {
+        offer(context, confirmation, name, true);
         return context.done(Map.of("open", name), "producers learn of " + name + " again within 30 s");
+    }
+
+    private static void offer(NodesContext context, Confirmation confirmation, String name, boolean isOffered)
+            throws Failure {
+        var admin = context.admin();
+        confirmation.ask(orderWarnings(admin, name, isOffered), context.output::tell);
+        admin.offerToProducers(name, isOffered);
+    }
+
+    /// A broker name can be closed also while it has no leader, when its topics cannot be listed.
+    private static List<String> orderWarnings(ClusterAdmin admin, String name, boolean isOffered) throws Failure {
+        try {
+            return new OrderWarnings(TopicAdmin.of(admin)).ofBrokerName(name, isOffered);
+        } catch (Failure e) {
+            if (e.code() == ExitCode.UNREACHABLE) throw e;
+            return List.of("it is unknown whether keys of FIFO topics move to other queues: " + e.getMessage());
+        }
     }
 
     private static Optional<BrokerName> find(BrokerNames names, String name) {

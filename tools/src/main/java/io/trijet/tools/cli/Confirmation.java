@@ -39,11 +39,16 @@ final class Confirmation {
 
     /// Prints the warnings, and returns if the command may continue. Without warnings there is nothing to ask.
     void ask(List<String> warnings, Consumer<String> print) throws Failure {
-        warnings.forEach(warning -> print.accept("warning: " + warning));
+        print(warnings, print);
         if (warnings.isEmpty() || isGiven || terminal.isEmpty()) return;
         var answer = terminal.get().apply("Continue? [y/N] ");
         if (!YES.contains(answer.strip().toLowerCase(Locale.ROOT)))
             throw new Failure(ExitCode.REFUSED, "nothing was changed", "--yes skips the question");
+    }
+
+    /// Prints the warnings of a command that changes nothing.
+    static void print(List<String> warnings, Consumer<String> print) {
+        warnings.forEach(warning -> print.accept("warning: " + warning));
     }
 
     /// Whether a person has passed `--yes` or can be asked: for steps that a script must not take by default.

@@ -6,13 +6,18 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.tools.apply.ReservedSize;
 import io.trijet.tools.apply.ReservedTime;
+import io.trijet.tools.apply.TopicChange;
+import io.trijet.tools.cli.TopicListing.Row;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.TopicAdmin;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,33 +27,14 @@ import picocli.CommandLine.Parameters;
 @Command(name = "topic", description = "Looks at and changes topics.")
 public final class TopicCommand {
     private static final String TOPIC = "TOPIC";
-    private static final String QUEUES = "queues on each broker name (default: 8, or what it has)";
+    private static final String QUEUES =
+            "queues on each broker name; if there are fewer than before, the others stay readable (default: 8, or what it has)";
     private static final int NEW_QUEUES = 8;
     private static final String RETENTION =
             "how long its messages are kept, as 12h or 30d; default: as long as the nodes keep their log";
     private static final String SIZE =
             "how much room its messages may take on each broker name, as 10GiB, the oldest go first; default: any";
-
-    /// One topic, as it is shown. `retention` and `retentionSize` are empty without one of its own.
-    record Row(
-            String topic,
-            int readQueues,
-            int writeQueues,
-            String permission,
-            String retention,
-            String retentionSize,
-            boolean system) {
-        static Row of(TopicConfig topic, boolean system) {
-            return new Row(
-                    topic.name(),
-                    topic.readQueues(),
-                    topic.writeQueues(),
-                    letters(topic.permission()),
-                    ReservedTime.of(topic),
-                    ReservedSize.of(topic),
-                    system);
-        }
-    }
+    private static final String EVERYWHERE = "also create an existing topic on the broker names that lack it";
 
     @Command(description = "All topics with their queues.")
     int list(
@@ -57,23 +43,15 @@ public final class TopicCommand {
             throws Failure {
         var admin = context.admin();
         var system = admin.systemTopics();
-        var topics = admin.topics();
+        var byBroker = admin.topicsByBroker();
+        var topics = new TreeSet<String>();
+        for (var each : byBroker.values()) topics.addAll(each.keySet());
         var rows = topics.stream()
-                .map(topic -> Row.of(topic, system.contains(topic.name()) || isSystem(topic.name())))
+                .map(topic -> Row.of(TopicAdmin.onEach(topic, byBroker), system.contains(topic) || isSystem(topic)))
                 .filter(row -> all || !row.system())
-                .sorted(Comparator.comparing(Row::topic))
                 .toList();
         context.output.print(rows, () -> {
-            var table = CommandContext.table(
-                    rows,
-                    List.of(TOPIC, "READ QUEUES", "WRITE QUEUES", "PERMISSION", "RETENTION", "RETENTION SIZE"),
-                    (lines, row) -> lines.row(
-                            row.topic(),
-                            row.readQueues(),
-                            row.writeQueues(),
-                            row.permission(),
-                            row.retention(),
-                            row.retentionSize()));
+            var table = TopicListing.table(rows, byBroker.size());
             int hidden = topics.size() - rows.size();
             return hidden == 0 ? table.toString() : table + "and " + hidden + " of the system: --all shows them\n";
         });
@@ -84,39 +62,72 @@ public final class TopicCommand {
         return Names.isSystemTopic(topic) || Names.groupOf(topic).isPresent() || topic.endsWith(Names.REPLY_SUFFIX);
     }
 
-    static String letters(int permission) {
-        return (Permission.isReadable(permission) ? "R" : "-") + (Permission.isWritable(permission) ? "W" : "-");
+    /// The settings that `create` takes. What is not given stays as it is.
+    static final class Wanted {
+        @Option(names = "--queues", paramLabel = "N", description = QUEUES)
+        private Optional<Integer> queues = Optional.empty();
+
+        @Option(names = "--retention", paramLabel = "TIME", description = RETENTION)
+        private Optional<String> retention = Optional.empty();
+
+        @Option(names = "--retention-size", paramLabel = "SIZE", description = SIZE)
+        private Optional<String> size = Optional.empty();
+
+        @Option(names = "--all-broker-names", description = EVERYWHERE)
+        private boolean isEverywhere;
+
+        /// The change of the topic's attributes.
+        String attributes() throws Failure {
+            var changes = new ArrayList<String>();
+            if (retention.isPresent())
+                changes.add(Failure.checked(() -> ReservedTime.change(retention.get()), "write --retention 30d"));
+            if (size.isPresent())
+                changes.add(Failure.checked(() -> ReservedSize.change(size.get()), "write --retention-size 10GiB"));
+            return String.join(",", changes);
+        }
+
+        TopicChange change(String topic, SortedMap<String, SortedMap<String, TopicConfig>> byBroker) {
+            var before = TopicAdmin.onEach(topic, byBroker);
+            var model = before.isEmpty()
+                    ? TopicConfig.of(topic, queues.orElse(NEW_QUEUES), Permission.READ_WRITE)
+                    : before.firstEntry().getValue();
+            var after = new TreeMap<String, TopicConfig>();
+            for (var broker : before.isEmpty() || isEverywhere ? byBroker.keySet() : before.keySet()) {
+                var known = before.getOrDefault(broker, model);
+                after.put(broker, with(queues.map(known::withWriteQueues).orElse(known), retention, size));
+            }
+            return new TopicChange(topic, before, after);
+        }
     }
 
-    @Command(description = "Makes a topic, or changes it.")
+    @Command(description = "Creates a topic, or changes it on the broker names that have it.")
     int create(
             @Mixin BrokerContext context,
             @Parameters(paramLabel = TOPIC) String topic,
-            @Option(names = "--queues", paramLabel = "N", description = QUEUES) Optional<Integer> queues,
-            @Option(names = "--retention", paramLabel = "TIME", description = RETENTION) Optional<String> retention,
-            @Option(names = "--retention-size", paramLabel = "SIZE", description = SIZE) Optional<String> size)
+            @Mixin Wanted wanted,
+            @Mixin Confirmation confirmation)
             throws Failure {
-        var changes = new ArrayList<String>();
-        if (retention.isPresent())
-            changes.add(Failure.checked(() -> ReservedTime.change(retention.get()), "write --retention 30d"));
-        if (size.isPresent())
-            changes.add(Failure.checked(() -> ReservedSize.change(size.get()), "write --retention-size 10GiB"));
-        var admin = context.admin();
-        var known = queues.isPresent()
-                ? Optional.<TopicConfig>empty()
-                : admin.topics().stream()
-                        .filter(each -> each.name().equals(topic))
-                        .findFirst();
-        var wanted = known.orElseGet(() -> TopicConfig.of(topic, queues.orElse(NEW_QUEUES), Permission.READ_WRITE));
-        admin.putTopic(wanted, String.join(",", changes));
-        var row = Row.of(with(wanted, retention, size), false);
-        var kept = retention.map(time -> ", retention " + time).orElse("")
-                + size.map(most -> ", retention size " + most).orElse("");
-        return context.done(row, "topic " + topic + " has " + row.writeQueues() + " queues" + kept);
+        var attributes = wanted.attributes();
+        var cluster = context.admin();
+        var change = wanted.change(topic, cluster.topicsByBroker());
+        confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::tell);
+        // In one step, because repeating an interrupted command would not add the other broker names.
+        if (change.before().isEmpty())
+            cluster.createMissingTopic(change.after().firstEntry().getValue());
+        var admin = TopicAdmin.of(cluster);
+        for (var each : change.after().entrySet()) admin.put(each.getKey(), each.getValue(), attributes);
+        var row = Row.of(change.after(), false);
+        var readable = row.readQueues() > row.writeQueues() ? " (consumers read " + row.readQueues() + ")" : "";
+        var kept = wanted.retention.map(time -> ", retention " + time).orElse("")
+                + wanted.size.map(most -> ", retention size " + most).orElse("");
+        var where = change.after().size() < admin.leaders().size()
+                ? ", on " + String.join(", ", change.after().keySet()) + " only"
+                : "";
+        return context.done(row, "topic " + topic + " has " + row.writeQueues() + " queues" + readable + kept + where);
     }
 
     /// The topic as it is after that change of its attributes.
-    static TopicConfig with(TopicConfig topic, Optional<String> retention, Optional<String> size) {
+    private static TopicConfig with(TopicConfig topic, Optional<String> retention, Optional<String> size) {
         var timed = retention
                 .flatMap(ReservedTime::canonical)
                 .map(time -> ReservedTime.with(topic, time))
@@ -127,10 +138,23 @@ public final class TopicCommand {
     }
 
     @Command(description = "Deletes a topic. Its messages can no longer be read.")
-    int delete(@Mixin BrokerContext context, @Parameters(paramLabel = TOPIC) String topic) throws Failure {
-        context.admin().deleteTopic(topic);
-        return context.done(Map.of("deleted", topic), "topic " + topic + " is deleted");
+    int delete(
+            @Mixin BrokerContext context,
+            @Parameters(paramLabel = TOPIC) String topic,
+            @Mixin Confirmation confirmation)
+            throws Failure {
+        var cluster = context.admin();
+        var change = new TopicChange(
+                topic, TopicAdmin.onEach(topic, cluster.topicsByBroker()), Collections.emptySortedMap());
+        if (change.before().isEmpty())
+            return context.done(new Deletion(topic, false), "topic " + topic + " does not exist; nothing was deleted");
+        confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::tell);
+        cluster.deleteTopic(topic);
+        return context.done(new Deletion(topic, true), "topic " + topic + " is deleted");
     }
+
+    /// The result of `delete`.
+    record Deletion(String deleted, boolean existed) {}
 
     /// One queue, as it is shown.
     record QueueRow(String group, int queue, long min, long max, long messages, long lastUpdate) {}

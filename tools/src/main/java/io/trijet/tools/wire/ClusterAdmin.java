@@ -32,12 +32,12 @@ import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Topics and groups of a cluster, through its name servers and leaders, as RocketMQ's own tools do it.
 ///
@@ -138,22 +138,24 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     public void createTopic(String topic, int queues, int permission) throws Failure {
         tellAll(
                 RequestCode.UPDATE_AND_CREATE_TOPIC,
-                topic(topic, queues, permission).build(),
-                Response.NO_BODY);
-    }
-
-    /// The same with attributes, as a change of those that it has: `+name=value,-name`.
-    public void putTopic(TopicConfig topic, String attributes) throws Failure {
-        tellAll(
-                RequestCode.UPDATE_AND_CREATE_TOPIC,
-                fields(topic).add("attributes", attributes).build(),
+                fields(TopicConfig.of(topic, queues, permission)).build(),
                 Response.NO_BODY);
     }
 
     /// Made at once on all broker names that do not have it, as a send makes it: also while some have no leader.
     public void createMissingTopic(String topic, int queues, int permission) throws Failure {
-        var fields =
-                topic(topic, queues, permission).add("trijetIfMissing", true).build();
+        createMissingTopic(TopicConfig.of(topic, queues, permission));
+    }
+
+    /// The same with all its settings.
+    public void createMissingTopic(TopicConfig topic) throws Failure {
+        var attributes = topic.attributes().entrySet().stream()
+                .map(attribute -> "+" + attribute.getKey() + "=" + attribute.getValue())
+                .collect(Collectors.joining(","));
+        var fields = fields(topic)
+                .add("attributes", attributes)
+                .add("trijetIfMissing", true)
+                .build();
         var nodes = info().ownBrokers().stream()
                 .flatMap(broker -> broker.addresses().values().stream())
                 .map(Address::parse)
@@ -161,11 +163,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         ask(nodes, RequestCode.UPDATE_AND_CREATE_TOPIC, fields, ignored -> "");
     }
 
-    private static Fields.Builder topic(String topic, int queues, int permission) {
-        return fields(TopicConfig.of(topic, queues, permission));
-    }
-
-    private static Fields.Builder fields(TopicConfig topic) {
+    static Fields.Builder fields(TopicConfig topic) {
         return Fields.builder()
                 .add("topic", topic.name())
                 .add("defaultTopic", "TBW102")
@@ -184,13 +182,19 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         ask(nameServers, RequestCode.DELETE_TOPIC_IN_NAMESRV, fields, ignored -> "");
     }
 
-    /// All queues of the topic on all brokers.
+    /// All queues of the topic on the broker names that have it.
     public SortedMap<MessageQueue, TopicStats.QueueRange> topicStats(String topic) throws Failure {
-        var fields = Fields.of("topic", topic);
-        return allQueues(
-                RequestCode.GET_TOPIC_STATS_INFO,
-                fields,
-                body -> TopicStats.fromJson(body).queues());
+        var admin = TopicAdmin.of(this);
+        var queues = new TreeMap<MessageQueue, TopicStats.QueueRange>();
+        for (var broker : admin.leaders().keySet()) {
+            try {
+                queues.putAll(admin.stats(broker, topic).queues());
+            } catch (Failure e) {
+                if (e.code() != ExitCode.NO) throw e;
+            }
+        }
+        if (queues.isEmpty()) throw new Failure(ExitCode.NO, "topic " + topic + " does not exist", "trijet topic list");
+        return queues;
     }
 
     /// Those of all broker names, by name, whatever their number: as the first has them that has them.
@@ -235,10 +239,11 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     /// How far the group is in every queue of every broker.
     public SortedMap<MessageQueue, ConsumeStats.Progress> consumeStats(String group) throws Failure {
         var fields = Fields.of("consumerGroup", group);
-        return allQueues(
-                RequestCode.GET_CONSUME_STATS,
-                fields,
-                body -> ConsumeStats.fromJson(body).queues());
+        var queues = new TreeMap<MessageQueue, ConsumeStats.Progress>();
+        for (var leader : leaders().values())
+            queues.putAll(ask(List.of(leader), RequestCode.GET_CONSUME_STATS, fields, ConsumeStats::fromJson)
+                    .queues());
+        return queues;
     }
 
     /// Ids of the group's connected consumers. Brokers refuse to tell of a group without any.
@@ -265,14 +270,6 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
                 .add("queueId", queue.queueId())
                 .add("commitOffset", offset);
         ask(List.of(leader), RequestCode.UPDATE_CONSUMER_OFFSET, fields.build(), ignored -> "");
-    }
-
-    /// What each leader says of its queues.
-    private <T> SortedMap<MessageQueue, T> allQueues(
-            int code, Fields fields, Function<JsonValue, Map<MessageQueue, T>> read) throws Failure {
-        var queues = new TreeMap<MessageQueue, T>();
-        for (var leader : leaders().values()) queues.putAll(ask(List.of(leader), code, fields, read));
-        return queues;
     }
 
     /// Part of a list, and which state of the list it is from.

@@ -3,21 +3,203 @@ package io.trijet.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.TopicConfig;
-import java.util.Optional;
+import io.trijet.tools.cli.TopicCluster.Run;
+import io.trijet.tools.exit.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+/// The commands that change topics, run without a terminal.
 final class TopicCommandTest {
+    private static final String FIFO = "+message.type=FIFO";
+
+    private final TopicCluster cluster;
+    private final Path file;
+
+    TopicCommandTest(@TempDir Path directory) throws IOException {
+        cluster = new TopicCluster();
+        file = directory.resolve("cluster.yaml");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+    }
+
+    private Run topic(String... words) {
+        var run = cluster.run(new TopicCommand(), words);
+        assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.DONE);
+        return run;
+    }
+
+    private Run apply(String text, String... options) throws IOException {
+        var words = new ArrayList<>(List.of("-f", Files.writeString(file, text).toString()));
+        words.addAll(List.of(options));
+        return cluster.run(new ApplyCommand(), words.toArray(String[]::new));
+    }
+
     @Test
     void a_topic_is_shown_with_the_retention_that_it_has_just_got() {
-        var topic = TopicConfig.of("audit", 8, 6);
-        var kept = TopicCommand.with(topic, Optional.of("30d"), Optional.of("1024MiB"));
-        assertThat(TopicCommand.Row.of(kept, false))
-                .extracting(TopicCommand.Row::retention, TopicCommand.Row::retentionSize)
-                .containsExactly("720h", "1GiB");
-        assertThat(TopicCommand.with(kept, Optional.empty(), Optional.empty())).isEqualTo(kept);
-        assertThat(TopicCommand.Row.of(TopicCommand.with(kept, Optional.of("default"), Optional.empty()), false)
-                        .retention())
-                .isEmpty();
+        var created = topic("create", "t", "--retention", "30d", "--retention-size", "1024MiB", "-o", "json");
+        assertThat(created.out()).contains("\"retention\" : \"720h\"", "\"retentionSize\" : \"1GiB\"");
+        assertThat(created.err()).isEmpty();
+        assertThat(cluster.onEach).containsOnlyKeys("broker-a", "broker-b");
+        assertThat(topic("create", "t", "-o", "json").out()).isEqualTo(created.out());
+        assertThat(topic("create", "t", "--retention", "default", "-o", "json").out())
+                .contains("\"retention\" : \"\"");
+    }
+
+    @Test
+    void fewer_queues_stay_readable_and_the_other_settings_stay() {
+        cluster.onEach.put("broker-a", new TopicConfig("t", 8, 8, 4, 0, true, new TreeMap<>()));
+
+        assertThat(topic("create", "t", "--queues", "2").out()).contains("2 queues (consumers read 8)");
+        assertThat(cluster.onEach.values()).containsExactly(new TopicConfig("t", 8, 2, 4, 0, true, new TreeMap<>()));
+    }
+
+    @Test
+    void a_change_applies_where_the_topic_is_and_keeps_what_each_broker_name_has() {
+        cluster.has(2, FIFO, "broker-b");
+        var changed = topic("create", "t", "--retention", "90d");
+        assertThat(changed.out()).contains("on broker-b only");
+        assertThat(changed.err()).isEmpty();
+        assertThat(cluster.onEach).containsOnlyKeys("broker-b");
+
+        cluster.has(5, FIFO, "broker-a");
+        topic("create", "t", "--retention", "100d");
+        assertThat(cluster.onEach.values()).extracting(TopicConfig::writeQueues).containsExactly(5, 2);
+    }
+
+    @Test
+    void a_change_of_the_queues_of_a_fifo_topic_says_how_many_keys_move() {
+        cluster.has(8, FIFO, "broker-a");
+        assertThat(topic("create", "t", "--queues", "9").err())
+                .contains("from 8 to 9 writable queues moves about 12 % of its keys", "overtake", "queue selector");
+        assertThat(topic("create", "t", "--all-broker-names").err()).contains("about 50 %");
+        assertThat(cluster.onEach).containsOnlyKeys("broker-a", "broker-b");
+
+        cluster.isCurrent = false;
+        assertThat(topic("create", "t", "--queues", "10").err()).contains("up to all of its keys");
+    }
+
+    @Test
+    void closing_a_broker_name_says_what_it_means_for_fifo_topics() {
+        cluster.has(8, "", "broker-a", "broker-b");
+        assertThat(cluster.run(new BrokerCommand(), "close", "broker-a").err()).isEmpty();
+
+        cluster.has(8, FIFO, "broker-a", "broker-b");
+        assertThat(cluster.run(new BrokerCommand(), "close", "broker-a").err())
+                .contains("FIFO topic t", "about 50 % of its keys");
+        assertThat(cluster.run(new BrokerCommand(), "open", "broker-a").err()).isEmpty();
+
+        cluster.onEach.remove("broker-b");
+        var last = cluster.run(new BrokerCommand(), "close", "broker-a");
+        assertThat(last.err()).contains("its producers will fail");
+        assertThat(last.code()).isEqualTo(ExitCode.DONE);
+    }
+
+    @Test
+    void a_shorter_retention_says_how_many_messages_go() {
+        cluster.has(4, "+reserve.time=720", "broker-a", "broker-b");
+        assertThat(topic("create", "t", "--retention", "3d").err()).contains("72h deletes 56 of its 80 messages now");
+        assertThat(topic("create", "t", "--retention", "4d").err()).isEmpty();
+        assertThat(topic("create", "t", "--retention", "default").err())
+                .contains("an unknown number of its 80 messages");
+    }
+
+    @Test
+    void a_smaller_retention_size_says_how_many_messages_go_if_the_nodes_can_estimate_it() {
+        cluster.has(4, "", "broker-a", "broker-b");
+        assertThat(topic("create", "t", "--retention-size", "10KiB").err())
+                .contains("10KiB deletes about 60 of its 80 messages");
+        assertThat(topic("create", "t", "--retention-size", "1TiB").err()).isEmpty();
+
+        cluster.isCurrent = false;
+        assertThat(topic("create", "t", "--retention-size", "1KiB").err())
+                .contains("deletes an unknown number of its 80 messages");
+    }
+
+    @Test
+    void deleting_says_how_many_messages_go_and_that_a_missing_topic_does_not_exist() {
+        cluster.has(8, "", "broker-b");
+        assertThat(topic("delete", "t").err()).contains("deletes its 80 messages");
+        assertThat(cluster.onEach).isEmpty();
+
+        assertThat(topic("delete", "t").out()).isEqualTo("topic t does not exist; nothing was deleted\n");
+    }
+
+    @Test
+    void a_count_that_a_leader_does_not_return_is_unknown() {
+        cluster.has(8, "", "broker-a");
+        cluster.returnsStats = false;
+        assertThat(topic("create", "t", "--retention", "30d").err()).contains("an unknown number of its messages");
+        assertThat(topic("delete", "t").err()).contains("an unknown number of messages");
+    }
+
+    @Test
+    void the_list_shows_where_broker_names_differ() {
+        cluster.has(2, FIFO + ",+reserve.time=720", "broker-a", "broker-b");
+        assertThat(topic("list").out()).hasLineCount(2).doesNotContain("BROKER NAMES");
+
+        cluster.has(2, "", "broker-b");
+        assertThat(topic("list").out())
+                .hasLineCount(3)
+                .containsPattern("t +2 +2 +RW +720h .*FIFO +broker-a")
+                .containsPattern("t +2 +2 +RW [ -]+broker-b");
+
+        cluster.onEach.remove("broker-b");
+        assertThat(topic("list").out()).hasLineCount(2).contains("broker-a");
+    }
+
+    @Test
+    void the_status_of_a_topic_that_some_broker_name_lacks_is_shown() {
+        assertThat(cluster.run(new TopicCommand(), "status", "t").code()).isEqualTo(ExitCode.NO);
+        cluster.has(2, FIFO, "broker-b");
+        assertThat(topic("status", "t").out()).hasLineCount(3);
+    }
+
+    @Test
+    void apply_creates_a_fifo_topic_in_one_step_and_does_not_spread_it_later() throws IOException {
+        var text = "topics: { t: { type: FIFO } }";
+        assertThat(apply(text).code()).isEqualTo(ExitCode.DONE);
+        assertThat(cluster.writes).startsWith(RequestCode.UPDATE_AND_CREATE_TOPIC);
+
+        cluster.onEach.remove("broker-b");
+        assertThat(apply(text).out()).isEqualTo("the cluster is as the files say\n");
+        assertThat(apply("topics: { t: { queues: 9 } }").err()).contains("about 12 % of its keys");
+        assertThat(cluster.onEach).containsOnlyKeys("broker-a");
+    }
+
+    @Test
+    void a_dry_run_says_how_many_messages_would_go() throws IOException {
+        cluster.has(4, "+reserve.time=720", "broker-a", "broker-b");
+        var shorter = apply("topics: { t: { retention: 3h } }", "--dry-run", "-o", "json");
+        assertThat(shorter.err()).contains("3h deletes 80 of its 80 messages");
+        assertThat(shorter.out()).contains("3h deletes 80 of its 80 messages");
+        assertThat(apply("topics: { t: { queues: 1, read-queues: 1 } }", "--dry-run")
+                        .err())
+                .contains("hide 60 of its 80 messages");
+        assertThat(apply("topics: {}", "--prune", "--dry-run").err()).contains("deletes its 80 messages");
+        assertThat(cluster.writes).isEmpty();
+    }
+
+    @Test
+    void a_script_prunes_only_with_the_option() throws IOException {
+        cluster.has(4, "", "broker-a", "broker-b");
+        var rejected = apply("topics: {}", "--prune");
+        assertThat(rejected.code()).isEqualTo(ExitCode.REFUSED);
+        assertThat(rejected.err()).contains("deletes its 80 messages", "--yes");
+        assertThat(cluster.writes).isEmpty();
+
+        assertThat(apply("topics: {}", "--prune", "--yes").code()).isEqualTo(ExitCode.DONE);
+        assertThat(cluster.onEach).isEmpty();
     }
 }

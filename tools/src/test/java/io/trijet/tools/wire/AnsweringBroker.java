@@ -27,6 +27,7 @@ public final class AnsweringBroker implements AutoCloseable {
     private final ServerSocket door;
     private final Function<Frame, Response> answers;
     private final AtomicInteger leaderless = new AtomicInteger();
+    private volatile List<String> brokerNames = List.of("broker-a");
 
     public AnsweringBroker(Function<Frame, Response> answers) throws IOException {
         this(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), answers);
@@ -40,6 +41,11 @@ public final class AnsweringBroker implements AutoCloseable {
 
     public String address() {
         return "127.0.0.1:" + door.getLocalPort();
+    }
+
+    /// From now on it leads all these broker names.
+    public void lead(List<String> names) {
+        brokerNames = List.copyOf(names);
     }
 
     /// So many of the next answers about the cluster name no leader.
@@ -78,8 +84,10 @@ public final class AnsweringBroker implements AutoCloseable {
     private Response answer(Frame request) {
         if (request.code() != RequestCode.GET_BROKER_CLUSTER_INFO) return answers.apply(request);
         long id = leaderless.getAndDecrement() > 0 ? 1 : 0;
-        var own = new BrokerAddresses("trijet", "broker-a", new TreeMap<>(Map.of(id, address())));
-        return Response.ok(new ClusterInfo(List.of(own)).encode());
+        var own = brokerNames.stream()
+                .map(name -> new BrokerAddresses("trijet", name, new TreeMap<>(Map.of(id, address()))))
+                .toList();
+        return Response.ok(new ClusterInfo(own).encode());
     }
 
     @Override

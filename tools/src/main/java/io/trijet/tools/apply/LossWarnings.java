@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.apply;
+
+import io.trijet.protocol.Attributes;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.body.TopicStats;
+import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.TopicAdmin;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
+
+/// Says how many messages a change of a topic deletes or hides. Asks the leaders, and changes nothing.
+///
+/// A number that a leader does not return, for any reason, is reported as unknown.
+record LossWarnings(TopicAdmin admin, long nowMillis) {
+    /// The topic on one broker name that keeps it.
+    private record Step(String broker, TopicConfig before, TopicConfig after) {}
+
+    /// Counts the affected messages on one broker name.
+    private interface Counter {
+        MessageCount count(Step step, TopicStats stats) throws Failure;
+    }
+
+    List<String> of(TopicChange change) {
+        var steps = new ArrayList<Step>();
+        change.before()
+                .forEach((broker, before) ->
+                        steps.add(new Step(broker, before, change.after().getOrDefault(broker, before))));
+        var warnings = change.after().isEmpty() ? deletion(steps) : limits(steps);
+        return warnings.stream()
+                .map(text -> "topic " + change.topic() + ": " + text)
+                .toList();
+    }
+
+    private List<String> deletion(List<Step> steps) {
+        var stored = sum(steps, (_, stats) -> inQueues(stats, _ -> true)).stored();
+        return List.of("deleting it deletes "
+                + (stored.isPresent() ? "its " + stored.getAsLong() : "an unknown number of") + " messages");
+    }
+
+    private List<String> limits(List<Step> steps) {
+        var warnings = new ArrayList<String>();
+        shorterTime(steps).ifPresent(warnings::add);
+        var timeless = where(steps, (was, is) -> time(was).isPresent() && time(is).isEmpty());
+        if (!timeless.isEmpty())
+            warnings.add("without its retention of " + ReservedTime.of(timeless.getFirst().before)
+                    + " it is kept as long as the log; if that is shorter, this deletes "
+                    + sum(timeless, (_, stats) -> MessageCount.someOf(stored(stats, _ -> true))));
+        var smaller = where(steps, (was, is) -> bytes(is) < bytes(was));
+        if (!smaller.isEmpty())
+            warnings.add("a retention size of " + ReservedSize.of(smaller.getFirst().after) + " deletes "
+                    + sum(smaller, this::tooLarge).roughly() + " now");
+        var narrower = where(steps, (was, is) -> is.readQueues() < was.readQueues());
+        var hidden = sum(narrower, (step, stats) -> inQueues(stats, queueId -> queueId >= step.after.readQueues()));
+        if (!hidden.isZero()) warnings.add("fewer read queues hide " + hidden + " from consumers");
+        return warnings;
+    }
+
+    /// A first retention of its own may be longer than the log's. Then it deletes nothing and needs no warning.
+    private Optional<String> shorterTime(List<Step> steps) {
+        var shorter = where(
+                steps,
+                (was, is) -> time(is).filter(next ->
+                                time(was).map(last -> next.compareTo(last) < 0).orElse(true))
+                        .isPresent());
+        var count = sum(shorter, this::tooOld);
+        if (count.isZero()
+                && shorter.stream().allMatch(step -> time(step.before).isEmpty())) return Optional.empty();
+        return Optional.of("a retention of " + ReservedTime.of(shorter.getFirst().after) + " deletes " + count
+                + " now, and the others when they reach that age");
+    }
+
+    private MessageCount tooOld(Step step, TopicStats stats) throws Failure {
+        long oldestMillis = nowMillis - time(step.after).orElseThrow().toMillis();
+        long stored = stored(stats, _ -> true);
+        long old = 0;
+        for (var queue : stats.queues().entrySet()) {
+            var range = queue.getValue();
+            if (range.minOffset() == range.maxOffset()) continue;
+            var first = admin.firstOffsetFrom(
+                    step.broker, step.before.name(), queue.getKey().queueId(), oldestMillis);
+            if (first.isEmpty()) return MessageCount.someOf(stored);
+            old += Math.clamp(first.getAsLong(), range.minOffset(), range.maxOffset()) - range.minOffset();
+        }
+        return MessageCount.of(old, stored);
+    }
+
+    /// The youngest message always stays.
+    private MessageCount tooLarge(Step step, TopicStats stats) throws Failure {
+        long stored = stored(stats, _ -> true);
+        var bytes = admin.estimatedBytes(step.broker, step.before.name());
+        if (stored == 0 || bytes.orElse(0) == 0) return MessageCount.someOf(stored);
+        long fitting = (long) ((double) stored * bytes(step.after) / bytes.getAsLong());
+        return MessageCount.of(stored - Math.clamp(fitting, 1, stored), stored);
+    }
+
+    private MessageCount sum(List<Step> steps, Counter counter) {
+        var sum = MessageCount.NONE;
+        for (var step : steps) {
+            try {
+                sum = sum.plus(counter.count(step, admin.stats(step.broker, step.before.name())));
+            } catch (Failure _) {
+                return MessageCount.UNKNOWN;
+            }
+        }
+        return sum;
+    }
+
+    private static List<Step> where(List<Step> steps, BiPredicate<TopicConfig, TopicConfig> condition) {
+        return steps.stream()
+                .filter(step -> condition.test(step.before, step.after))
+                .toList();
+    }
+
+    private static MessageCount inQueues(TopicStats stats, IntPredicate queueIds) {
+        return MessageCount.of(stored(stats, queueIds), stored(stats, _ -> true));
+    }
+
+    private static long stored(TopicStats stats, IntPredicate queueIds) {
+        return stats.queues().entrySet().stream()
+                .filter(queue -> queueIds.test(queue.getKey().queueId()))
+                .mapToLong(
+                        queue -> queue.getValue().maxOffset() - queue.getValue().minOffset())
+                .sum();
+    }
+
+    private static Optional<Duration> time(TopicConfig topic) {
+        return Optional.ofNullable(topic.attributes().get(Attributes.RESERVE_TIME))
+                .filter(hours -> hours.matches("[1-9][0-9]{0,8}"))
+                .map(hours -> Duration.ofHours(Long.parseLong(hours)));
+    }
+
+    private static long bytes(TopicConfig topic) {
+        return Attributes.reservedBytes(topic.attributes().getOrDefault(Attributes.RESERVE_SIZE, ""))
+                .orElse(Long.MAX_VALUE);
+    }
+}

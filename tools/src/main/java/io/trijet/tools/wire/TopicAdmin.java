@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.wire;
+
+import io.trijet.environment.Address;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.body.QueueSet;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.body.TopicRoute;
+import io.trijet.protocol.body.TopicStats;
+import io.trijet.protocol.json.Json;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Requests about one topic on one broker name, sent to the leaders that a cluster had when this was created.
+public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leaders) {
+    /// The queues that producers write to. `movesFewKeys`: a change of them moves only the keys that must move.
+    public record Writable(QueueSet queues, boolean movesFewKeys) {}
+
+    public static TopicAdmin of(ClusterAdmin cluster) throws Failure {
+        return new TopicAdmin(cluster, cluster.leaders());
+    }
+
+    /// The topic on each broker name that has it, out of the topics of all broker names.
+    public static SortedMap<String, TopicConfig> onEach(
+            String topic, SortedMap<String, SortedMap<String, TopicConfig>> topicsByBroker) {
+        var onEach = new TreeMap<String, TopicConfig>();
+        topicsByBroker.forEach((broker, topics) -> {
+            var config = topics.get(topic);
+            if (config != null) onEach.put(broker, config);
+        });
+        return onEach;
+    }
+
+    /// Creates or changes the topic there. `attributes` is a change of those that it has: `+name=value,-name`.
+    public void put(String broker, TopicConfig topic, String attributes) throws Failure {
+        ask(
+                broker,
+                RequestCode.UPDATE_AND_CREATE_TOPIC,
+                ClusterAdmin.fields(topic).add("attributes", attributes));
+    }
+
+    /// The offset ranges of the topic's queues there.
+    public TopicStats stats(String broker, String topic) throws Failure {
+        var answer = ask(broker, RequestCode.GET_TOPIC_STATS_INFO, about(topic));
+        return TopicStats.fromJson(Json.read(answer.body()));
+    }
+
+    /// Roughly how much room the topic's messages take there. Empty from a node of an earlier version.
+    public OptionalLong estimatedBytes(String broker, String topic) throws Failure {
+        var request = about(topic).add(TopicStats.ESTIMATED_BYTES_FIELD, true);
+        return number(ask(broker, RequestCode.GET_TOPIC_STATS_INFO, request), TopicStats.ESTIMATED_BYTES_FIELD);
+    }
+
+    /// The offset of the queue's first message that was stored at this time or later.
+    public OptionalLong firstOffsetFrom(String broker, String topic, int queueId, long epochMillis) throws Failure {
+        var request = about(topic).add("queueId", queueId).add("timestamp", epochMillis);
+        return number(ask(broker, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, request), "offset");
+    }
+
+    public Writable writable(String topic) throws Failure {
+        var request = about(topic).add("trijetOwnBrokers", true).build();
+        var answer = ask(cluster.nameServers(), RequestCode.GET_ROUTEINFO_BY_TOPIC, request);
+        return new Writable(
+                QueueSet.of(TopicRoute.fromJson(Json.read(answer.body())).queues()),
+                answer.fields().get(QueueSet.ORIGINAL_FIELD) != null);
+    }
+
+    private static Fields.Builder about(String topic) {
+        return Fields.builder().add("topic", topic);
+    }
+
+    private static OptionalLong number(Frame answer, String field) {
+        var text = answer.fields().get(field);
+        return text != null && text.matches("[0-9]{1,18}")
+                ? OptionalLong.of(Long.parseLong(text))
+                : OptionalLong.empty();
+    }
+
+    private Frame ask(String broker, int code, Fields.Builder fields) throws Failure {
+        var leader = leaders.get(broker);
+        if (leader == null) throw new Failure(ExitCode.TRY_AGAIN, broker + " has no leader", "try again in a moment");
+        return ask(List.of(leader), code, fields.add("bname", broker).build());
+    }
+
+    private Frame ask(List<Address> addresses, int code, Fields fields) throws Failure {
+        var answer = ClusterAdmin.exchange(addresses, cluster.caller(), code, fields, Response.NO_BODY);
+        return ClusterAdmin.checked(addresses.getFirst(), code, answer);
+    }
+}

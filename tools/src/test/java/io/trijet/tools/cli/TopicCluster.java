@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.protocol.Attributes;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.DataVersion;
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.body.NameList;
+import io.trijet.protocol.body.QueueCounts;
+import io.trijet.protocol.body.QueueSet;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.body.TopicConfigs;
+import io.trijet.protocol.body.TopicRoute;
+import io.trijet.protocol.body.TopicStats;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.tools.wire.AnsweringBroker;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Two broker names behind one socket that have the topic `t`, or not. Each of its queues has ten messages of 1 KiB,
+/// one from each of the last ten days.
+final class TopicCluster implements AutoCloseable {
+    private static final List<String> BROKERS = List.of("broker-a", "broker-b");
+    private static final int MESSAGES = 10;
+
+    /// What a command returned and printed.
+    record Run(int code, String out, String err) {}
+
+    final SortedMap<String, TopicConfig> onEach = new TreeMap<>();
+    /// The codes of the requests that changed something.
+    final List<Integer> writes = new ArrayList<>();
+    /// False: like nodes of an earlier version, it adds no fields of ours to its responses.
+    boolean isCurrent = true;
+    boolean returnsStats = true;
+
+    private final AnsweringBroker socket;
+
+    TopicCluster() throws IOException {
+        socket = new AnsweringBroker(this::answer);
+        socket.lead(BROKERS);
+    }
+
+    synchronized void has(int queues, String attributes, String... brokers) {
+        for (var broker : brokers) onEach.put(broker, changed(TopicConfig.of("t", queues, 6), attributes));
+    }
+
+    Run run(Object command, String... words) {
+        var out = new StringWriter();
+        var err = new StringWriter();
+        var arguments = new ArrayList<>(List.of(words));
+        arguments.addAll(List.of("--namesrv", socket.address()));
+        int code = CommandLineProgram.parserOf(command)
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(arguments.toArray(String[]::new));
+        synchronized (this) {
+            return new Run(code, out.toString(), err.toString());
+        }
+    }
+
+    private synchronized Response answer(Frame request) {
+        var broker = field(request, "bname");
+        var topic = Optional.ofNullable(onEach.get(broker));
+        return switch (request.code()) {
+            case RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS ->
+                Response.ok(NameList.topics(List.of()).encode());
+            case RequestCode.GET_ALL_TOPIC_CONFIG ->
+                Response.ok(new TopicConfigs(topic.stream().toList(), new DataVersion(0, 0, 0)).encode());
+            case RequestCode.GET_TOPIC_STATS_INFO ->
+                topic.map(known -> stats(broker, known)).orElse(Response.refuse(ResponseCode.TOPIC_NOT_EXIST, "no"));
+            case RequestCode.SEARCH_OFFSET_BY_TIMESTAMP -> {
+                long age = System.currentTimeMillis() - Long.parseLong(field(request, "timestamp"));
+                long first = Math.max(0, MESSAGES - Duration.ofMillis(age).toDays());
+                yield Response.ok(Fields.of("offset", Long.toString(first)));
+            }
+            case RequestCode.GET_ROUTEINFO_BY_TOPIC -> route();
+            default -> write(request, broker);
+        };
+    }
+
+    private Response stats(String broker, TopicConfig topic) {
+        if (!returnsStats) return Response.refuse(ResponseCode.SYSTEM_BUSY, "busy");
+        var queues = new TreeMap<MessageQueue, TopicStats.QueueRange>();
+        for (int id = 0; id < topic.readQueues(); id++)
+            queues.put(new MessageQueue("t", broker, id), new TopicStats.QueueRange(0, MESSAGES, 0));
+        var bytes = ours(TopicStats.ESTIMATED_BYTES_FIELD, queues.size() * MESSAGES * 1024);
+        return new Response(ResponseCode.SUCCESS, null, bytes, new TopicStats(queues, 0).encode());
+    }
+
+    private Response route() {
+        var queues = onEach.entrySet().stream()
+                .map(each -> QueueCounts.of(each.getKey(), each.getValue()))
+                .toList();
+        var body = new TopicRoute(List.of(), queues, Optional.empty()).encode();
+        return new Response(ResponseCode.SUCCESS, null, ours(QueueSet.ORIGINAL_FIELD, QueueSet.of(queues)), body);
+    }
+
+    private Fields ours(String name, Object value) {
+        return isCurrent ? Fields.of(name, value.toString()) : Fields.NONE;
+    }
+
+    private Response write(Frame request, String broker) {
+        writes.add(request.code());
+        if (request.code() == RequestCode.DELETE_TOPIC_IN_BROKER) onEach.remove(broker);
+        if (request.code() == RequestCode.UPDATE_AND_CREATE_TOPIC)
+            for (var name : broker.isEmpty() ? BROKERS : List.of(broker)) put(name, request);
+        if (request.code() == RequestCode.UPDATE_AND_CREATE_TOPIC_LIST)
+            for (var topic : JsonObject.asObject("body", Json.read(request.body()))
+                    .list("topicConfigList", TopicConfig::fromJson)) onEach.put(broker, topic);
+        return Response.ok();
+    }
+
+    private void put(String broker, Frame request) {
+        var known = onEach.get(broker);
+        var topic = new TopicConfig(
+                "t",
+                Integer.parseInt(field(request, "readQueueNums")),
+                Integer.parseInt(field(request, "writeQueueNums")),
+                Integer.parseInt(field(request, "perm")),
+                0,
+                Boolean.parseBoolean(field(request, "order")),
+                known == null ? new TreeMap<>() : known.attributes());
+        onEach.put(broker, changed(topic, field(request, "attributes")));
+    }
+
+    private static TopicConfig changed(TopicConfig topic, String attributes) {
+        var change = new TreeMap<String, String>();
+        for (var part : attributes.split(",", -1))
+            if (!part.isEmpty())
+                change.put(part.substring(0, part.indexOf('=')), part.substring(part.indexOf('=') + 1));
+        return topic.withAttributes(Attributes.changed(topic.attributes(), change));
+    }
+
+    private static String field(Frame request, String name) {
+        return Objects.requireNonNullElse(request.fields().get(name), "");
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}
