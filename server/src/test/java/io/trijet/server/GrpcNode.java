@@ -85,6 +85,10 @@ final class GrpcNode implements AutoCloseable {
         }
     }
 
+    Address brokerAddress() {
+        return broker;
+    }
+
     ManagedChannel connect(String clientId) {
         var headers = new Metadata();
         headers.put(CLIENT_ID, clientId);

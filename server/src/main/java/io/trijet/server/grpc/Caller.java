@@ -56,6 +56,14 @@ record Caller(
         return new Caller(clientId, language, remote, newContext, takesOneAddress, proof);
     }
 
+    ClientKey client() {
+        return new ClientKey(proof.map(SignedText::user).orElse(""), clientId);
+    }
+
+    GrpcConnection connection() {
+        return GrpcConnection.of(context);
+    }
+
     /// For what is asked on its behalf when the call is over.
     Caller afterwards() {
         return at(Context.ROOT);
@@ -109,7 +117,8 @@ record Caller(
                         Context.ROOT,
                         language.equalsIgnoreCase("DOTNET") || agent.startsWith("grpc-node-js"),
                         Authorization.read(text(headers, AUTHORIZATION), text(headers, TIME)));
-                return Contexts.interceptCall(Context.current().withValue(KEY, caller), call, headers, next);
+                var context = GrpcConnection.of(call.getAttributes()).in(Context.current());
+                return Contexts.interceptCall(context.withValue(KEY, caller), call, headers, next);
             }
         };
     }

@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.trijet.grpc.wire.TelemetryCommand;
 
-/// The stream on which a client hears commands. Any thread; what is said after its end is not heard.
+/// The telemetry stream on which a client receives commands. Any thread; commands after its end are dropped.
 final class CommandStream {
     private final StreamObserver<TelemetryCommand> client;
     private boolean isOver;
@@ -23,6 +23,11 @@ final class CommandStream {
         if (isOver) return;
         isOver = true;
         client.onCompleted();
+    }
+
+    /// The call has ended by other means: nothing more may be written to it.
+    synchronized void abandon() {
+        isOver = true;
     }
 
     synchronized void refuse(Status why) {

@@ -23,11 +23,11 @@ final class Consuming {
     private static final int NEVER_AGAIN = -1;
 
     private final BrokerCalls broker;
-    private final Sessions sessions;
+    private final Renewals renewals;
 
     Consuming(BrokerCalls broker, Sessions sessions) {
         this.broker = broker;
-        this.sessions = sessions;
+        renewals = sessions.renewals();
     }
 
     void acknowledge(AckMessageRequest request, Caller caller, Consumer<AckMessageResponse> reply) {
@@ -59,7 +59,7 @@ final class Consuming {
             return;
         }
         var held = new Held(request.getGroup().getName(), request.getTopic().getName(), handle.get());
-        sessions.letsGo(caller, held);
+        renewals.forget(caller, held);
         broker.ask(
                 caller,
                 handle.get().broker(),
@@ -81,7 +81,7 @@ final class Consuming {
             return;
         }
         var held = new Held(request.getGroup().getName(), request.getTopic().getName(), handle.get());
-        sessions.letsGo(caller, held);
+        renewals.forget(caller, held);
         var fields = held.fields()
                 .add("invisibleTime", Times.millis(request.getInvisibleDuration()))
                 .build();
@@ -112,7 +112,7 @@ final class Consuming {
             return;
         }
         var held = new Held(request.getGroup().getName(), request.getTopic().getName(), handle.get());
-        sessions.keep(caller, held, answer -> {
+        renewals.renew(caller, held, answer -> {
             var status = Replies.of(answer);
             if (status.getCode() == Code.OK) copy(request, handle.get(), caller, reply);
             else reply.accept(buried(unlessSpent(status)));

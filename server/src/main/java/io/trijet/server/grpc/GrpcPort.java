@@ -54,6 +54,7 @@ public final class GrpcPort implements AutoCloseable {
 
     public static GrpcPort open(Address address, EventLoops loops, SharedPortTls tls, Parts parts) throws IOException {
         var calls = calls(loops, parts);
+        var guard = new CallGuard(parts.broker.access(), loops.group().next());
         var limit = new CallLimit(parts.mostCalls);
         Supplier<Server> port =
                 () -> NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port()))
@@ -65,9 +66,11 @@ public final class GrpcPort implements AutoCloseable {
                         .maxInboundMessageSize(parts.limits.bodyBytes() + ROOM_FOR_PROPERTIES)
                         .permitKeepAliveTime(SHORTEST_PING_SECONDS, TimeUnit.SECONDS)
                         .permitKeepAliveWithoutCalls(true)
+                        .intercept(guard)
                         .intercept(Caller.interceptor())
                         .intercept(limit) // The last one is asked first.
                         .addTransportFilter(limit)
+                        .addTransportFilter(GrpcConnection.filter())
                         .addService(calls)
                         .build();
         try {

@@ -8,54 +8,66 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Messages that a push consumer was given and has not acknowledged. Any thread.
+/// The messages that a push consumer was sent on one connection and has not acknowledged, and when each is due for
+/// renewal. Any thread.
 ///
-/// Its time is prolonged again and again, for `LONGEST_NANOS` in all.
+/// A message is renewed for at most `LONGEST_NANOS`.
 final class HeldMessages {
     static final long LONGEST_NANOS = TimeUnit.HOURS.toNanos(3);
-    /// What a consumer is still busy with is its own for so long, again and again.
+    /// How long a renewal keeps a message invisible.
     static final long RENEWED_MILLIS = 60_000;
-    /// Most messages are acknowledged before.
-    static final long FIRST_NANOS = TimeUnit.MILLISECONDS.toNanos(Receiving.GIVEN_MILLIS / 4);
+    /// Until the first renewal. Most messages are acknowledged before.
+    static final long FIRST_NANOS = TimeUnit.MILLISECONDS.toNanos(Receiving.GIVEN_MILLIS * 2 / 5);
 
     static final long NEXT_NANOS = TimeUnit.MILLISECONDS.toNanos(RENEWED_MILLIS / 3);
 
-    private record Times(long begunNanos, long dueNanos) {}
+    /// `receiveNumber` is that of the latest receive when the message was sent.
+    private record Times(long begunNanos, long dueNanos, long receiveNumber) {
+        Times dueAt(long nanos) {
+            return new Times(begunNanos, nanos, receiveNumber);
+        }
+    }
 
-    /// A consumer waits for one answer at a time from each.
+    /// A consumer has one receive in progress for each.
     private record Source(String topic, String broker) {}
 
     private final Map<Held, Times> messages = new LinkedHashMap<>();
-    private final Map<Source, Long> askedNanos = new HashMap<>();
+    private final Map<Source, Long> latestReceives = new HashMap<>();
+    private long receiveCount;
 
-    /// The consumer asks for more on the same connection: what it was given there before has arrived.
-    synchronized void asked(String topic, String broker, long nowNanos) {
-        askedNanos.put(new Source(topic, broker), nowNanos);
+    /// The consumer asks for more, which confirms that what it was sent from there has arrived.
+    synchronized void asked(String topic, String broker) {
+        latestReceives.replace(new Source(topic, broker), ++receiveCount);
     }
 
     synchronized void add(Held message, long nowNanos) {
-        messages.put(message, new Times(nowNanos, nowNanos + FIRST_NANOS));
+        latestReceives.putIfAbsent(sourceOf(message), receiveCount);
+        messages.put(message, new Times(nowNanos, nowNanos + FIRST_NANOS, receiveCount));
     }
 
     synchronized void remove(Held message) {
         messages.remove(message);
     }
 
-    /// Those whose time is to be prolonged now. Forgets what it has had for too long.
+    synchronized boolean isEmpty() {
+        return messages.isEmpty();
+    }
+
+    /// The messages to renew now. Forgets those that were held for too long.
     synchronized List<Held> toRenew(long nowNanos) {
         messages.values().removeIf(times -> nowNanos - times.begunNanos >= LONGEST_NANOS);
         var due = new ArrayList<Held>();
         messages.replaceAll((message, times) -> {
             if (nowNanos - times.dueNanos < 0) return times;
             due.add(message);
-            return new Times(times.begunNanos, nowNanos + NEXT_NANOS);
+            return times.dueAt(nowNanos + NEXT_NANOS);
         });
         return due;
     }
 
-    /// It was not prolonged: the next time it is tried again, if the consumer still has it.
-    synchronized void tryAgain(Held message, long nowNanos) {
-        messages.computeIfPresent(message, (_, times) -> new Times(times.begunNanos, nowNanos));
+    /// A renewal failed: it is due again at `dueNanos`, if the consumer still has the message.
+    synchronized void tryAgain(Held message, long dueNanos) {
+        messages.computeIfPresent(message, (_, times) -> times.dueAt(dueNanos));
     }
 
     synchronized List<Held> takeAll() {
@@ -64,29 +76,17 @@ final class HeldMessages {
         return all;
     }
 
-    /// The same consumer has another stream. Returns what may have been lost with its connection: nobody would get
-    /// these messages for hours if they were kept for it.
-    List<Held> takeOver(HeldMessages before, boolean isSameConnection) {
-        var taken = new LinkedHashMap<Held, Times>();
-        Map<Source, Long> asked;
-        var lost = new ArrayList<Held>();
-        synchronized (before) {
-            before.messages.forEach((message, times) -> {
-                if (isSameConnection || before.hasArrived(message, times)) taken.put(message, times);
-                else lost.add(message);
-            });
-            before.messages.clear();
-            asked = Map.copyOf(before.askedNanos);
-        }
-        synchronized (this) {
-            askedNanos.putAll(asked);
-            messages.putAll(taken);
-        }
-        return lost;
+    /// Removes and returns the messages that no later receive has confirmed.
+    synchronized List<Held> takeUnconfirmed() {
+        var unconfirmed = new ArrayList<Held>();
+        messages.forEach((message, times) -> {
+            if (latestReceives.getOrDefault(sourceOf(message), 0L) <= times.receiveNumber) unconfirmed.add(message);
+        });
+        unconfirmed.forEach(messages::remove);
+        return unconfirmed;
     }
 
-    private boolean hasArrived(Held message, Times times) {
-        var asked = askedNanos.get(new Source(message.topic(), message.handle().broker()));
-        return asked != null && asked - times.begunNanos > 0;
+    private static Source sourceOf(Held message) {
+        return new Source(message.topic(), message.handle().broker());
     }
 }

@@ -80,7 +80,7 @@ final class MessagingCalls extends MessagingServiceGrpc.MessagingServiceImplBase
 
     @Override
     public void heartbeat(HeartbeatRequest request, StreamObserver<HeartbeatResponse> reply) {
-        sessions.heartbeat(Caller.current(), only(reply));
+        sessions.heartbeat(request, Caller.current(), only(reply));
     }
 
     @Override

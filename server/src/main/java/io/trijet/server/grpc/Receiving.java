@@ -77,20 +77,20 @@ final class Receiving {
     }
 
     private final BrokerCalls broker;
-    private final Sessions sessions;
+    private final Renewals renewals;
     private final TopicWatches watches;
     private final EventExecutor timer;
 
     Receiving(BrokerCalls broker, Sessions sessions, EventExecutor timer) {
         this.broker = broker;
-        this.sessions = sessions;
+        renewals = sessions.renewals();
         this.timer = timer;
         watches = new TopicWatches(broker, timer);
     }
 
     void receive(ReceiveMessageRequest request, Caller caller, Consumer<Received> reply) {
         long invisible = request.getAutoRenew()
-                ? sessions.givenMillis(request.getGroup().getName())
+                ? renewals.givenMillis(request.getGroup().getName())
                 : Times.millis(request.getInvisibleDuration());
         if (invisible < SHORTEST_MILLIS || invisible > LONGEST_MILLIS) {
             boolean isSmall = invisible < SHORTEST_MILLIS;
@@ -106,7 +106,7 @@ final class Receiving {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(poll);
         var wish = new Wish(request, caller, invisible, end);
         if (request.getAutoRenew()) {
-            sessions.asked(caller, wish.topic(), wish.broker());
+            renewals.asked(caller, wish.group(), wish.topic(), wish.broker());
             waitThere(wish, reply);
         } else new RovingReceive(wish, this, watches, timer, reply).begin();
     }
@@ -154,16 +154,16 @@ final class Receiving {
             message.getSystemPropertiesBuilder().setReceiptHandle(held.handle().write());
             messages.add(message.build());
             given.add(held);
-            if (wish.request.getAutoRenew()) sessions.holds(wish.caller, held);
+            if (wish.request.getAutoRenew()) renewals.hold(wish.caller, held);
         }
-        wish.caller.whenCutOff(() -> given.forEach(held -> sessions.release(wish.caller, held)));
+        wish.caller.whenCutOff(() -> given.forEach(held -> renewals.release(wish.caller, held)));
         return new Received(Replies.OK, messages);
     }
 
     /// The consumer has got other messages meanwhile: these are soon visible again.
     void giveBack(Wish wish, String brokerName, Frame popped) {
         for (var stored : MessageCodec.decodeAll(popped.body()))
-            sessions.release(wish.caller, held(wish, brokerName, popped, stored));
+            renewals.release(wish.caller, held(wish, brokerName, popped, stored));
     }
 
     private static Held held(Wish wish, String brokerName, Frame popped, StoredMessage stored) {

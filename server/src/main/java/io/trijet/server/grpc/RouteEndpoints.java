@@ -5,6 +5,7 @@ import io.trijet.environment.Address;
 import io.trijet.grpc.wire.AddressScheme;
 import io.trijet.grpc.wire.Endpoints;
 import io.trijet.protocol.name.Language;
+import java.util.Comparator;
 import java.util.List;
 
 /// Addresses in a route, as each kind of client understands them. Pure.
@@ -17,8 +18,8 @@ final class RouteEndpoints {
         boolean hasNames = nodes.stream().anyMatch(node -> scheme(node.host()) == AddressScheme.DOMAIN_NAME);
         boolean takesOne = caller.takesOneAddress() || (hasNames && caller.language() != Language.JAVA);
         if (takesOne && configured.getAddressesCount() == 1) return configured;
-        var named = takesOne ? nodes.subList(0, 1) : nodes;
-        var first = scheme(nodes.getFirst().host());
+        var named = takesOne ? nodes.subList(0, 1) : inOrder(nodes, caller.language());
+        var first = scheme(named.getFirst().host());
         // More than one address is no domain name.
         boolean isList = named.size() > 1 && first == AddressScheme.DOMAIN_NAME;
         var endpoints = Endpoints.newBuilder().setScheme(isList ? AddressScheme.IPv4 : first);
@@ -27,6 +28,15 @@ final class RouteEndpoints {
                     .setHost(node.host())
                     .setPort(node.port()));
         return endpoints.build();
+    }
+
+    /// The Java client shuffles a list, but opens one more connection for each order in which it gets it. So it gets
+    /// the
+    /// same order from every node.
+    private static List<Address> inOrder(List<Address> nodes, Language language) {
+        return language == Language.JAVA
+                ? nodes.stream().sorted(Comparator.comparing(Address::toString)).toList()
+                : nodes;
     }
 
     private static AddressScheme scheme(String host) {

@@ -6,76 +6,96 @@ import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.RecoverOrphanedTransactionCommand;
-import io.trijet.grpc.wire.Settings;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.MalformedFrameException;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.PropertyNames;
+import io.trijet.shard.config.Limit;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A gRPC client as this node knows it: its settings, the stream on which it hears commands, and what it holds.
+/// A gRPC client's registration at this node, with the telemetry streams on which it receives commands.
 ///
 /// To the broker it is the connection of a remoting client, on which the client is registered and asked about its
-/// transactions. Any thread; what changes is guarded by the session itself. Settings that come again on the same stream
-/// change the session.
+/// transactions. Any thread; what changes is guarded by the session itself.
 final class Session implements Connection {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
+    private static final long EXPIRY_NANOS = Limit.CLIENT_EXPIRY.standard();
 
     private record Closing(Lane lane, Runnable whenClosed) {}
 
-    private final Caller caller;
+    private record LatestHeartbeat(GrpcConnection connection, long nanos) {}
+
+    private final String clientId;
+    private final Address remote;
     private final Limits limits;
-    private final CommandStream stream;
-    private volatile Settings settings;
+    /// Each with the heartbeat that its settings stand for. The last one has the latest settings, and gets the
+    /// commands.
+    private final SequencedMap<CommandStream, Heartbeat> streams = new LinkedHashMap<>();
+
     private final Map<Integer, Consumer<Optional<Frame>>> asked = new HashMap<>();
-    private int lastOpaque;
-    private final HeldMessages held = new HeldMessages();
     private final List<Closing> closings = new ArrayList<>();
+    private Optional<LatestHeartbeat> latestHeartbeat = Optional.empty();
+    private int lastOpaque;
     private boolean isClosed;
 
-    Session(Caller caller, Limits limits, Settings settings, CommandStream stream) {
-        this.caller = caller.afterwards();
+    Session(Caller caller, Limits limits) {
+        clientId = caller.clientId();
+        remote = caller.remote();
         this.limits = limits;
-        this.settings = settings;
-        this.stream = stream;
     }
 
-    /// Who opened the stream, with no deadline.
-    Caller caller() {
-        return caller;
+    synchronized void attach(CommandStream stream, Heartbeat heartbeat) {
+        streams.putLast(stream, heartbeat);
     }
 
-    String clientId() {
-        return caller.clientId();
+    /// False if the stream was not one of this session's.
+    synchronized boolean detach(CommandStream stream) {
+        return streams.remove(stream) != null;
     }
 
-    Settings settings() {
-        return settings;
+    synchronized boolean hasStream() {
+        return !streams.isEmpty();
     }
 
-    void change(Settings newSettings) {
-        settings = newSettings;
+    /// The heartbeat for the client's latest settings; empty if it has no stream.
+    synchronized Optional<Heartbeat> streamHeartbeat() {
+        return latestStream().map(Map.Entry::getValue);
     }
 
-    boolean isOn(CommandStream other) {
-        return stream.equals(other);
+    private synchronized Optional<Map.Entry<CommandStream, Heartbeat>> latestStream() {
+        return isClosed ? Optional.empty() : Optional.ofNullable(streams.lastEntry());
     }
 
-    HeldMessages held() {
-        return held;
+    synchronized void heartbeatOn(GrpcConnection connection, long nowNanos) {
+        latestHeartbeat = Optional.of(new LatestHeartbeat(connection, nowNanos));
+    }
+
+    synchronized boolean isClosed() {
+        return isClosed;
+    }
+
+    /// Whether there is no reason to keep it: it has no stream, and no recent heartbeat on an open connection.
+    synchronized boolean isAbandoned(long nowNanos) {
+        boolean isBeating = latestHeartbeat
+                .filter(latest -> !latest.connection.isClosed() && nowNanos - latest.nanos < EXPIRY_NANOS)
+                .isPresent();
+        return isClosed || (streams.isEmpty() && !isBeating);
     }
 
     // ---- what it asks the broker
@@ -102,13 +122,13 @@ final class Session implements Connection {
 
     // ---- what the broker says to it
 
-    void say(TelemetryCommand command) {
-        stream.say(command);
+    private void say(TelemetryCommand command) {
+        latestStream().ifPresent(latest -> latest.getKey().say(command));
     }
 
     @Override
     public Address remote() {
-        return caller.remote();
+        return remote;
     }
 
     @Override
@@ -118,10 +138,10 @@ final class Session implements Connection {
             if (frame.isResponse()) answered(frame);
             else if (frame.code() == RequestCode.CHECK_TRANSACTION_STATE) askAboutTransaction(frame);
         } catch (MalformedFrameException e) {
-            LOG.warn("a command for client {} cannot be read: {}", clientId(), e.getMessage());
+            LOG.warn("a command for client {} cannot be read: {}", clientId, e.getMessage());
         } catch (RuntimeException e) {
             // On a lane of the broker, which an exception would end.
-            LOG.error("a command cannot be given to client {}", clientId(), e);
+            LOG.error("a command cannot be given to client {}", clientId, e);
         }
     }
 
@@ -147,15 +167,19 @@ final class Session implements Connection {
                 .build());
     }
 
-    /// The client finds its stream ended, and opens another.
+    /// The client finds its streams ended, and opens new ones.
     @Override
     public void close(String why) {
         if (!end()) return;
-        LOG.debug("client {} is sent away: {}", clientId(), why);
-        stream.end();
+        LOG.debug("client {} is sent away: {}", clientId, why);
+        List<CommandStream> open;
+        synchronized (this) {
+            open = List.copyOf(streams.keySet());
+        }
+        open.forEach(CommandStream::end);
     }
 
-    /// Its stream is over. False if it was already.
+    /// Ends the registration. False if it had ended already.
     boolean end() {
         List<Closing> all;
         List<Consumer<Optional<Frame>>> unanswered;

@@ -2,7 +2,6 @@
 package io.trijet.server.grpc;
 
 import io.netty.util.concurrent.EventExecutor;
-import io.trijet.protocol.SignedText;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -13,7 +12,7 @@ final class TopicWatches {
     record Key(String group, String topic, String user, String host) {
         private static Key of(RovingReceive receive) {
             var wish = receive.wish();
-            var user = wish.caller().proof().map(SignedText::user).orElse("");
+            var user = wish.caller().client().user();
             return new Key(
                     wish.group(), wish.topic(), user, wish.caller().remote().host());
         }

@@ -94,7 +94,7 @@ final class BrokerCallsTest {
         var calls = answering(_ -> DONE);
         var sessions = new Sessions(
                 calls, Limits.DEFAULT, new SettingsRules(1), BrokerCallsTest::unneeded, GlobalEventExecutor.INSTANCE);
-        sessions.release(impatient(), new Held("g", "T", new Handle(1, 60_000, "broker-a", 0, 5, 100)));
+        sessions.renewals().release(impatient(), new Held("g", "T", new Handle(1, 60_000, "broker-a", 0, 5, 100)));
         assertThat(fields).hasSize(1);
         assertThat(fields.getFirst().get("suspend")).isEqualTo("true");
         assertThat(fields.getFirst().get("invisibleTime")).isEqualTo("1000");

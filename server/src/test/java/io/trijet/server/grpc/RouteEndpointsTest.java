@@ -40,6 +40,14 @@ final class RouteEndpointsTest {
         assertHosts(RouteEndpoints.of(NUMBERS, CONFIGURED, go), AddressScheme.IPv4, "10.0.0.1", "10.0.0.2");
     }
 
+    /// Otherwise its receives go over another connection than its stream, and usually to another node.
+    @Test
+    void a_java_client_gets_the_same_list_from_every_node() {
+        var java = caller(Language.JAVA, false);
+        assertThat(RouteEndpoints.of(NUMBERS.reversed(), CONFIGURED, java))
+                .isEqualTo(RouteEndpoints.of(NUMBERS, CONFIGURED, java));
+    }
+
     @Test
     void a_client_that_takes_one_address_gets_the_one_it_knows_or_this_nodes() {
         var node = caller(Language.OTHER, true);

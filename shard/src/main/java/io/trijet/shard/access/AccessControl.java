@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.access;
 
+import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Meter;
@@ -33,6 +34,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The one place that decides whether a client's request is served (RocketMQ: `AuthenticationPipeline`,
@@ -121,7 +123,7 @@ public final class AccessControl {
         }
         var name = frame.fields().get(RequestSignature.ACCESS_KEY);
         var user = name == null ? null : users.user(name);
-        var stranger = faultOfSender(name, user, frame);
+        var stranger = faultOfSender(name, user, on(frame));
         // What a stranger sends is not even read.
         if (stranger.isPresent() && isTurnedAway(stranger.get(), frame, connection)) return Optional.empty();
         var request = frames.read(frame, connection);
@@ -151,6 +153,25 @@ public final class AccessControl {
                         .addAll(request.fields())
                         .add(RequestSignature.ACCESS_KEY, by.user())
                         .build()));
+    }
+
+    public boolean isEnforcing() {
+        return settings.mode() == AccessMode.ENFORCING;
+    }
+
+    /// Why a gRPC call is denied, whatever the mode: nobody signed it, the signature is wrong, or the user lacks a
+    /// permission. `call` is its name for the log.
+    public Optional<String> refusal(
+            Optional<SignedText> proof, List<RequiredAccess> needed, String call, Address remote) {
+        var users = table();
+        var name = proof.map(SignedText::user).orElse(null);
+        var user = name == null ? null : users.user(name);
+        var why = faultOfSender(name, user, signature -> signature.isOn(proof.orElseThrow()));
+        if (why.isEmpty() && user != null) why = refusal(users, user, needed, remote.host());
+        if (why.isEmpty()) return why;
+        meter.add(BrokerMetric.REQUESTS_DENIED, 1);
+        log.denied(name == null ? "-" : name, call, remote.toString(), why.get());
+        return why;
     }
 
     /// Whether an answer says that the sender may not do it, and not that nobody may.
@@ -225,7 +246,7 @@ public final class AccessControl {
         var user = name == null ? null : table().user(name);
         return user != null
                 && user.isSuper()
-                && fault(user, RequestFrames.write(request)).isEmpty();
+                && fault(user, on(RequestFrames.write(request))).isEmpty();
     }
 
     /// Why a user who gives the secret itself, as over HTTP, may not do this to the cluster.
@@ -261,16 +282,21 @@ public final class AccessControl {
     private Optional<Response> denial(AccessTable users, ArrivedRequest request, boolean isAudited) {
         var name = request.user();
         var user = name == null ? null : users.user(name);
-        var why = faultOfSender(name, user, RequestFrames.write(request));
+        var why = faultOfSender(name, user, on(RequestFrames.write(request)));
         if (why.isEmpty() && user != null) why = refusal(users, user, request, isAudited);
         return why.map(AccessControl::denied);
     }
 
+    private static Predicate<RequestSignature> on(Frame request) {
+        return signature -> signature.isOn(request);
+    }
+
     /// Why nobody knows whose the request is.
-    private Optional<String> faultOfSender(@Nullable String name, @Nullable User user, Frame request) {
+    private Optional<String> faultOfSender(
+            @Nullable String name, @Nullable User user, Predicate<RequestSignature> isRight) {
         if (name == null || name.isBlank())
             return Optional.of("username cannot be null: the request is not signed; give the client an access key");
-        return user == null ? Optional.of("User:" + name + " is not found.") : fault(user, request);
+        return user == null ? Optional.of("User:" + name + " is not found.") : fault(user, isRight);
     }
 
     /// Why its sender, who is known, may not ask this.
@@ -283,15 +309,13 @@ public final class AccessControl {
     }
 
     /// Why the request is not this user's.
-    private Optional<String> fault(User user, Frame request) {
+    private Optional<String> fault(User user, Predicate<RequestSignature> isRight) {
         if (!user.isEnabled()) return Optional.of("User:" + user.name() + " is disabled.");
         if (!signatures.canOpen(user))
             return Optional.of(
                     "the secret of User:" + user.name()
                             + " was stored under another key: start the node with the secret-file of that time, or set it anew");
-        return signatures.find(user, signature -> signature.isOn(request)).isPresent()
-                ? Optional.empty()
-                : Optional.of("check signature failed.");
+        return signatures.find(user, isRight).isPresent() ? Optional.empty() : Optional.of("check signature failed.");
     }
 
     private static Optional<String> refusal(AccessTable users, User user, List<RequiredAccess> needed, String host) {

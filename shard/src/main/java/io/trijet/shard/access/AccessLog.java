@@ -54,7 +54,7 @@ final class AccessLog {
                 why);
     }
 
-    /// Over HTTP.
+    /// Over HTTP or gRPC.
     void denied(String user, String what, String host, String why) {
         if (mayWrite()) LOG.warn("denied user={} request=\"{}\" remote={} reason=\"{}\"", user, what, host, why);
     }
