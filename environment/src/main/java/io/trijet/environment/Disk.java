@@ -43,6 +43,8 @@ public interface Disk {
     /// Like `forceNames()`, without waiting: `forced` runs on `lane`.
     void forceNames(Lane lane, Forced forced);
 
+    boolean hasDirectory(String name);
+
     /// A subdirectory, created (durably) if it is absent.
     Disk directory(String name) throws IOException;
 

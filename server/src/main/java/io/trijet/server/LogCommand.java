@@ -3,7 +3,7 @@ package io.trijet.server;
 
 import io.trijet.environment.Disk;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.server.backup.LogThread;
+import io.trijet.server.backup.LogThreads;
 import io.trijet.server.config.ConfigException;
 import io.trijet.server.real.FileDisk;
 import io.trijet.server.text.JsonPage;
@@ -238,7 +238,7 @@ final class LogCommand {
     }
 
     private static void discardIndexes(Disk shard, long from) throws IOException {
-        try (var thread = LogThread.start()) {
+        try (var thread = LogThreads.start()) {
             thread.truncateIndexes(shard, from);
         } catch (IOException e) {
             throw new IOException("the indexes could not be discarded: " + e.getMessage(), e);

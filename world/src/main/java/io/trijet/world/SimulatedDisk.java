@@ -143,6 +143,11 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
+    public boolean hasDirectory(String name) {
+        return directories().contains(name);
+    }
+
+    @Override
     public SimulatedDisk directory(String name) {
         check(name);
         medium.touch(path + name);

@@ -19,6 +19,9 @@ public final class LogAnswers {
     /// What a backup needs to know of a cluster.
     public record BackupSource(String cluster, String clusterId, String node, long segmentBytes, List<String> groups) {}
 
+    /// The safe end of a log, as its leader has just confirmed it.
+    public record LeaderEnd(long safeEnd) {}
+
     /// How far a log reaches; `termBefore` is the term of the record that ends where it was asked from.
     public record LogExtent(long start, long startTerm, int startChain, long safeEnd, long termBefore) {}
 }

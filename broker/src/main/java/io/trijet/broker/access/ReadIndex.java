@@ -2,18 +2,14 @@
 package io.trijet.broker.access;
 
 import io.trijet.broker.feature.Feature;
-import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
-import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.AccessMode;
-import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.SharedCatalog;
 import java.util.Optional;
@@ -25,36 +21,18 @@ import java.util.Optional;
 /// safe before lies below the position that it names. Asks again until there is an answer.
 public final class ReadIndex implements Feature {
     private final ShardContext context;
-    private final Replication replication;
     private final SharedCatalog catalog;
     private final FeatureLevel level;
     private final RequestRouter router;
     private final boolean hasUsers;
     private boolean isAsking;
 
-    public ReadIndex(
-            ShardContext context,
-            Replication replication,
-            SharedCatalog catalog,
-            FeatureLevel level,
-            RequestRouter router) {
+    public ReadIndex(ShardContext context, SharedCatalog catalog, FeatureLevel level, RequestRouter router) {
         this.context = context;
-        this.replication = replication;
         this.catalog = catalog;
         this.level = level;
         this.router = router;
         hasUsers = context.config().settings().access().mode() != AccessMode.DISABLED;
-    }
-
-    @Override
-    public void install(RequestHandlers handlers) {
-        handlers.on(
-                AdminRequest.ReadIndex.class,
-                (_, exchange) -> replication.confirmLead(
-                        () -> exchange.answer(Response.ok(Fields.builder()
-                                .add("position", replication.safeEnd())
-                                .build())),
-                        () -> exchange.abandon("this node does not lead any more")));
     }
 
     @Override

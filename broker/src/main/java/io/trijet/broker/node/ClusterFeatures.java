@@ -61,7 +61,6 @@ final class ClusterFeatures {
                         services.leadership()::isHere),
                 new ReadIndex(
                         context,
-                        services.replication(),
                         cluster.catalog(),
                         cluster.level(),
                         services.node().requests().router()),

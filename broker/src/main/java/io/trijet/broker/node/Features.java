@@ -6,6 +6,7 @@ import io.trijet.broker.catalog.DeletedStateCleaner;
 import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.QueueLocks;
 import io.trijet.broker.group.SubscriptionGroups;
+import io.trijet.broker.log.ReadIndexHandler;
 import io.trijet.broker.send.SendHandler;
 import io.trijet.broker.timer.RecallHandler;
 import io.trijet.broker.timer.TimerDelivery;
@@ -33,6 +34,7 @@ final class Features {
         features.addAll(ofTransactions(services));
         features.addAll(ofTimers(services));
         features.addAll(AdminFeatures.of(services));
+        features.add(new ReadIndexHandler(services.replication()));
         if (context.isFirst()) features.addAll(ClusterFeatures.of(services, deletions));
         else features.add(new DeletedStateCleaner(context, state.topics(), state.changes()));
         features.addAll(ConsumerFeatures.of(services, groups, sends, deletions));

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server.backup;
 
+import io.trijet.broker.backup.BackupRejectedException;
+import io.trijet.broker.backup.BackupRun;
+import io.trijet.broker.backup.FailoverSource;
 import io.trijet.server.config.ConfigException;
 import io.trijet.server.config.ConfiguredCluster;
 import io.trijet.server.nodes.NodeHttp;
 import io.trijet.server.real.FileDisk;
+import io.trijet.server.real.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,27 +75,48 @@ public final class BackupCommand implements Callable<Integer> {
             description = "How long to wait for a node that can go on (default: ${DEFAULT-VALUE}).")
     private int patienceSeconds = 60;
 
+    @Option(
+            names = "--without-leader",
+            description =
+                    "Copy what the nodes have even if a broker name has no leader. The backup may then lack acknowledged messages.")
+    private boolean isLeaderless;
+
     @Override
     public Integer call() throws ConfigException {
         var access = new NodeHttp.Access(tokenFiles, System.getenv());
         var nodes = nodeUrls().stream()
                 .map(url -> new NodeHttp(url, ANSWER, access))
                 .toList();
-        try (var source = new HttpSource(nodes, Duration.ofSeconds(patienceSeconds), BackupCommand::tell);
-                var thread = LogThread.start()) {
-            var cluster = source.cluster();
+        var patience = new FailoverSource.Patience(
+                Duration.ofSeconds(patienceSeconds), new SystemClock(), BackupCommand::pause, BackupCommand::tell);
+        var source = new FailoverSource(nodes.stream().map(HttpNode::new).toList(), patience, !isLeaderless);
+        try (var thread = LogThreads.start()) {
+            // No directory is created for a cluster that does not answer.
+            source.cluster();
             try (var disk = FileDisk.at(directory)) {
-                var backup = BackupDirectory.take(disk, cluster);
                 var bar = new ProgressLine(System.err);
-                var manifest = new BackupRun(source, cluster, backup, thread, bar).run(Instant.now());
-                System.out.println("backup of cluster " + cluster.name() + " is whole: " + directory + ", "
-                        + manifest.groups().size() + " broker names, " + bar.copied() + " new");
+                var manifest = new BackupRun(source, disk, thread, bar).run(Instant.now());
+                System.out.println("backup of cluster " + manifest.cluster() + " is whole: " + directory + ", "
+                        + manifest.shards().size() + " broker names, " + bar.copied() + " new");
                 return DONE;
             }
+        } catch (BackupRejectedException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             tell(String.valueOf(e.getMessage()));
             System.err.println("trijet: the backup is not whole; the same command goes on where this one ended");
             return TRY_AGAIN;
+        } finally {
+            nodes.forEach(NodeHttp::close);
+        }
+    }
+
+    static void pause(Duration time) throws IOException {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
         }
     }
 

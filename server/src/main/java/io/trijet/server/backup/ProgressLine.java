@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server.backup;
 
+import io.trijet.broker.backup.BackupProgress;
 import java.io.Console;
 import java.io.PrintStream;
 import java.util.Locale;
@@ -8,7 +9,7 @@ import java.util.Optional;
 
 /// Shows a person how far a copy is: a bar for each shard, drawn again and again where there is a terminal, else
 /// once.
-final class ProgressLine implements BackupRun.Progress {
+final class ProgressLine implements BackupProgress {
     private static final int BAR_CHARS = 30;
     private static final double MIB = 1 << 20;
 
@@ -23,6 +24,9 @@ final class ProgressLine implements BackupRun.Progress {
     /// Of the shards before this one.
     private long copiedBytes;
 
+    /// Of the kept files that are being copied.
+    private long keptBytes;
+
     ProgressLine(PrintStream out) {
         this.out = out;
     }
@@ -30,10 +34,12 @@ final class ProgressLine implements BackupRun.Progress {
     @Override
     public void begins(String name, long from, long until) {
         copiedBytes += position - start;
+        endKeptLine();
+        boolean isRepeated = name.equals(shard) && from >= until;
         shard = name;
         start = from;
         end = until;
-        drawnPercent = -1;
+        drawnPercent = isRepeated ? 100 : -1;
         at(from);
     }
 
@@ -56,6 +62,28 @@ final class ProgressLine implements BackupRun.Progress {
                 (reached - start) / MIB,
                 isDone ? "\n" : "");
         out.flush();
+    }
+
+    @Override
+    public void kept(String name, long bytes) {
+        copiedBytes += bytes;
+        keptBytes += bytes;
+        if (isTerminal) out.print("\r" + keptLine());
+        out.flush();
+    }
+
+    private void endKeptLine() {
+        if (keptBytes > 0) out.println(isTerminal ? "" : keptLine());
+        keptBytes = 0;
+    }
+
+    private String keptLine() {
+        return String.format(Locale.ROOT, "%s messages kept longer than the log  %.1f MiB", shard, keptBytes / MIB);
+    }
+
+    @Override
+    public void note(String text) {
+        out.println("trijet: " + text);
     }
 
     /// What was copied in all, for people.

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server.backup;
 
+import io.trijet.broker.backup.BackupManifest;
+import io.trijet.broker.backup.BackupRejectedException;
+import io.trijet.broker.backup.LogThread;
+import io.trijet.broker.backup.Restore;
 import io.trijet.broker.node.NodeDirectory;
 import io.trijet.environment.Disk;
 import io.trijet.server.config.ConfigException;
@@ -14,7 +18,7 @@ import java.nio.file.Path;
 public final class StoredBackup implements AutoCloseable {
     private final Disk disk;
     private final BackupManifest manifest;
-    private final LogThread thread = LogThread.start();
+    private final LogThread thread = LogThreads.start();
 
     private StoredBackup(Disk disk, BackupManifest manifest) {
         this.disk = disk;
@@ -24,7 +28,7 @@ public final class StoredBackup implements AutoCloseable {
     public static StoredBackup open(Path directory) throws ConfigException, IOException {
         if (!Files.isDirectory(directory)) throw new ConfigException("there is no directory " + directory);
         var disk = FileDisk.readOnly(directory);
-        return new StoredBackup(disk, BackupDirectory.read(disk));
+        return new StoredBackup(disk, Restore.manifestOf(disk));
     }
 
     /// Which cluster was copied, and when, for people.
@@ -39,7 +43,11 @@ public final class StoredBackup implements AutoCloseable {
 
     /// What the data directory `root` of the node that `config` describes begins with.
     public NodeDirectory.Contents into(NodeConfig config, Disk root) throws ConfigException, IOException {
-        return new Restore(disk, config, root, thread, new ProgressLine(System.err));
+        try {
+            return new Restore(disk, config, root, thread, new ProgressLine(System.err));
+        } catch (BackupRejectedException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     @Override

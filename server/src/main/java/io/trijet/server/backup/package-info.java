@@ -1,10 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// `trijet backup` and `trijet restore`: a copy of a running cluster in a directory, and new clusters made from it.
-///
-/// Start with `BackupRun`. Below its safe end a shard's log never changes and is the same on every replica.
-/// So the run reads it from any node (`ClusterSource`) and continues the copy in the `BackupDirectory` where the last
-/// run, or an interrupted one, ended. `Restore` writes such a copy into data directories that are being formatted.
-/// `WaitedLog` is a `CommitLog` for commands, which wait. A running node uses nothing of this.
+/// The commands `trijet backup` and `trijet restore`: HTTP, real files and progress for what `broker.backup` decides.
 @NullMarked
 package io.trijet.server.backup;
 

@@ -8,7 +8,9 @@ import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import io.trijet.api.answer.LogAnswers.BackupSource;
+import io.trijet.api.answer.LogAnswers.LeaderEnd;
 import io.trijet.api.answer.LogAnswers.LogExtent;
+import io.trijet.broker.backup.ConfirmedEnd;
 import io.trijet.broker.log.BackupPiece;
 import io.trijet.storage.kept.KeptAnswer;
 import io.trijet.storage.kept.KeptAsk;
@@ -34,6 +36,7 @@ final class BackupRoutes {
 
     void routes(HttpRouting.Builder routing) {
         routing.get("/v1/backup", (request, response) -> answer(request, () -> send(response, cluster())))
+                .get("/v1/backup/end", (request, response) -> answer(request, () -> send(response, end(request))))
                 .get("/v1/backup/extent", (request, response) -> answer(request, () -> extent(request, response)))
                 .get("/v1/backup/records", (request, response) -> answer(request, () -> records(request, response)))
                 .get("/v1/backup/kept", (request, response) -> answer(request, () -> kept(request, response)))
@@ -65,6 +68,22 @@ final class BackupRoutes {
                 node.self().name(),
                 node.settings().storage().segmentBytes(),
                 node.shards());
+    }
+
+    private LeaderEnd end(ServerRequest request) {
+        var shard = shard(request);
+        return switch (queries.confirmedEnd(shard)) {
+            case ConfirmedEnd.At(long position) -> new LeaderEnd(position);
+            case ConfirmedEnd.NoLeader() ->
+                throw new Problem(
+                        503, "No leader", "this node reaches no leader of " + shard, "ask another node, or try again");
+            case ConfirmedEnd.Unsupported() ->
+                throw new Problem(
+                        404,
+                        "Not supported yet",
+                        "the leader may have an earlier version",
+                        "run 'trijet upgrade --finish' once every node has the new version");
+        };
     }
 
     private void extent(ServerRequest request, ServerResponse response) {

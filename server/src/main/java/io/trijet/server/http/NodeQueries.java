@@ -2,6 +2,7 @@
 package io.trijet.server.http;
 
 import io.trijet.broker.BrokerNode;
+import io.trijet.broker.backup.ConfirmedEnd;
 import io.trijet.broker.log.BackupPiece;
 import io.trijet.broker.log.ChecksumCaller;
 import io.trijet.broker.log.QueuePage;
@@ -157,6 +158,10 @@ public final class NodeQueries implements HttpAccess.Users {
 
     UnservedMessages unserved(String shard, long from) {
         return required(LONG, answer -> known().unserved(shard, from, answer));
+    }
+
+    ConfirmedEnd confirmedEnd(String shard) {
+        return required(LONG, answer -> ConfirmedEnd.ask(known(), shard, answer));
     }
 
     BackupPiece backupPiece(String shard, long from) {

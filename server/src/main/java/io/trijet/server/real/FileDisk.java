@@ -162,6 +162,11 @@ public final class FileDisk implements Disk, AutoCloseable {
     }
 
     @Override
+    public boolean hasDirectory(String name) {
+        return Files.isDirectory(file(name));
+    }
+
+    @Override
     public Disk directory(String name) throws IOException {
         boolean isReadOnly = !access.contains(StandardOpenOption.WRITE);
         if (isReadOnly) return readOnly(file(name));

@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.server.backup;
+package io.trijet.broker.backup;
 
+import io.trijet.broker.backup.ClusterSource.Cluster;
+import io.trijet.broker.backup.ClusterSource.State;
 import io.trijet.environment.Disk;
-import io.trijet.server.backup.ClusterSource.Cluster;
-import io.trijet.server.backup.ClusterSource.State;
-import io.trijet.server.config.ConfigException;
 import io.trijet.storage.DamagedLogException;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.DataDirectory.Identity;
 import io.trijet.storage.LogIdentity;
 import io.trijet.storage.StorageConfig;
 import io.trijet.storage.StoredValue;
+import io.trijet.storage.kept.KeptBackup;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// A directory with the copy of one cluster. It is laid out like a node's data directory, so that `trijet log`
@@ -21,7 +23,7 @@ import java.util.Optional;
 ///
 /// ```
 ///  VERSION, LOCK      whose it is, who writes it
-///  backup.json        what of it is whole (BackupManifest)
+///  backup.json        what belongs to the complete backup (BackupManifest)
 ///  group-N/log/…      the records
 ///  group-N/kept/…     messages of topics that are kept longer than the log
 ///  group-N/state-P    the broker state at position P, where the log does not begin at 0
@@ -43,49 +45,68 @@ final class BackupDirectory {
 
     /// Takes the directory for a run that copies `cluster`. One that holds anything else is refused and not
     /// changed.
-    static BackupDirectory take(Disk root, Cluster cluster) throws ConfigException, IOException {
+    static BackupDirectory take(Disk root, Cluster cluster) throws BackupRejectedException, IOException {
         var expected = new Identity(cluster.id(), NODE, 0, "backup", cluster.segmentBytes(), cluster.shards());
         var found = identity(root);
         if (found.isEmpty()) {
             if (!root.names().isEmpty())
-                throw new ConfigException("the directory has other files ("
+                throw new BackupRejectedException("the directory has other files ("
                         + root.names().getFirst() + "): give an empty one, or that of an earlier backup");
             DataDirectory.format(root, expected);
         } else if (!found.get().node().equals(NODE)) {
-            throw new ConfigException("this is the data directory of node "
+            throw new BackupRejectedException("this is the data directory of node "
                     + found.get().node() + ": give an empty one, or that of an earlier backup");
         } else if (!found.get().clusterId().equals(cluster.id())) {
-            throw new ConfigException("this is the backup of another cluster, with id "
+            throw new BackupRejectedException("this is the backup of another cluster, with id "
                     + found.get().clusterId() + ", and the one that runs has id " + cluster.id()
                     + ": give an empty directory");
         }
         var taken = DataDirectory.take(root, expected, cluster.shards(), "trijet backup");
         if (taken.shards().size() < cluster.shards().size()) DataDirectory.grow(root, taken, cluster.shards());
+        nameKeptFiles(root);
         return new BackupDirectory(root, cluster);
     }
 
-    private static Optional<Identity> identity(Disk root) throws ConfigException {
+    /// A manifest of an earlier version means all kept files that are there, so it must name them before more come.
+    private static void nameKeptFiles(Disk root) throws IOException {
+        var found = readable(root);
+        if (found.isEmpty() || found.get().shards().getFirst().kept().isPresent()) return;
+        var old = found.get();
+        var shards = new ArrayList<BackupManifest.Shard>();
+        for (var shard : old.shards())
+            shards.add(shard.withKept(KeptBackup.numbersIn(DataDirectory.shard(root, shards.size()))));
+        new BackupManifest(old.cluster(), old.clusterId(), old.takenAt(), shards).write(root);
+    }
+
+    /// A damaged manifest restores nothing, and is written anew.
+    private static Optional<BackupManifest> readable(Disk root) {
         try {
-            return DataDirectory.identity(root);
-        } catch (IOException e) {
-            throw new ConfigException("this backup cannot be read (" + e.getMessage() + ")" + ELSEWHERE, e);
+            return BackupManifest.read(root);
+        } catch (IOException _) {
+            return Optional.empty();
         }
     }
 
-    /// The whole backup in a directory that is only read; a sentence if there is none.
-    static BackupManifest read(Disk root) throws IOException {
+    private static Optional<Identity> identity(Disk root) throws BackupRejectedException {
+        try {
+            return DataDirectory.identity(root);
+        } catch (IOException e) {
+            throw new BackupRejectedException("this backup cannot be read (" + e.getMessage() + ")" + ELSEWHERE, e);
+        }
+    }
+
+    String shardName(int number) {
+        return cluster.shards().get(number);
+    }
+
+    /// True if a complete backup has this shard: then something is lost with its copy.
+    boolean hasComplete(int number) throws IOException {
         return BackupManifest.read(root)
-                .orElseThrow(() ->
-                        new IOException("there is no whole backup in the directory: 'trijet backup' makes one, and"
-                                + " continues one that was interrupted"));
+                .filter(manifest -> number < manifest.shards().size())
+                .isPresent();
     }
 
-    /// True once a run has come to its end: then something is lost with the copy.
-    boolean isWhole() throws IOException {
-        return BackupManifest.read(root).isPresent();
-    }
-
-    WaitedLog log(LogThread thread, int number) throws ConfigException, IOException {
+    WaitedLog log(LogThread thread, int number) throws BackupRejectedException, IOException {
         var shard = cluster.shards().get(number);
         var usual = StorageConfig.withSegments(cluster.segmentBytes());
         // Nothing is written ahead: nobody waits for the next record, and the disk may be small.
@@ -96,19 +117,23 @@ final class BackupDirectory {
                     thread, DataDirectory.shard(root, number), new LogIdentity(cluster.id(), shard), config);
         } catch (IOException e) {
             if (!(e.getCause() instanceof DamagedLogException damage)) throw e;
-            throw new ConfigException(
+            throw new BackupRejectedException(
                     "this backup of " + shard + " is damaged from position " + damage.position() + " on" + ELSEWHERE,
                     e);
         }
     }
 
-    /// What a shard keeps besides its log, which is open.
-    WaitedKept kept(WaitedLog log, int number) throws IOException {
-        return log.kept(DataDirectory.shard(root, number));
-    }
-
-    State state(int shard, long position) throws IOException {
-        return state(root, shard, position);
+    /// What a shard keeps besides its log.
+    KeptBackup kept(int number) throws BackupRejectedException, IOException {
+        var named = readable(root)
+                .filter(manifest -> number < manifest.shards().size())
+                .flatMap(manifest -> manifest.shards().get(number).kept());
+        try {
+            return KeptBackup.open(DataDirectory.shard(root, number), named.orElse(List.of()));
+        } catch (KeptBackup.DamagedFileException e) {
+            throw new BackupRejectedException(
+                    "this backup of " + shardName(number) + " is damaged (" + e.getMessage() + ")" + ELSEWHERE, e);
+        }
     }
 
     /// Durable on return; counts once a manifest names it.
@@ -126,14 +151,18 @@ final class BackupDirectory {
     }
 
     /// From now on the directory holds this backup. What only the one before needed is deleted.
-    void complete(BackupManifest manifest) throws IOException {
+    void complete(BackupManifest manifest, LogThread thread) throws BackupRejectedException, IOException {
         manifest.write(root);
-        for (int shard = 0; shard < manifest.groups().size(); shard++) {
-            var disk = DataDirectory.shard(root, shard);
-            var state = manifest.groups().get(shard).state();
-            var kept = state.isPresent() ? Optional.of(STATE + state.getAsLong()) : Optional.<String>empty();
-            for (var name : disk.names())
-                if (name.startsWith(STATE) && !kept.equals(Optional.of(name))) disk.delete(name);
+        for (int number = 0; number < manifest.shards().size(); number++) {
+            var shard = manifest.shards().get(number);
+            var disk = DataDirectory.shard(root, number);
+            var state = shard.state().isPresent() ? STATE + shard.state().getAsLong() : "";
+            for (var name : disk.names()) if (name.startsWith(STATE) && !name.equals(state)) disk.delete(name);
+            KeptBackup.deleteAllBut(disk, shard.kept().orElseThrow());
+            if (shard.state().isEmpty()) continue;
+            try (var log = log(thread, number)) {
+                log.deleteBelow(Math.min(shard.start(), shard.state().getAsLong()));
+            }
         }
     }
 }

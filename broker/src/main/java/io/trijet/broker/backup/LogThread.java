@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.server.backup;
+package io.trijet.broker.backup;
 
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Disk;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
-import io.trijet.server.metrics.Meters;
-import io.trijet.server.real.EventLoops;
-import io.trijet.server.real.SystemClock;
 import io.trijet.shard.log.ShardIndexes;
 import io.trijet.storage.StorageContext;
 import java.io.IOException;
@@ -30,30 +26,18 @@ public final class LogThread implements AutoCloseable {
     }
 
     /// Way in which a caller waits for the thread.
-    interface Waiting {
+    public interface Waiting {
         /// Returns once `answer` is complete. A `CompletionException` if the thread has failed.
         void until(CompletableFuture<?> answer);
     }
 
     /// `ending` ends the thread behind `lane`.
-    LogThread(Lane lane, Clock clock, Meter meter, Waiting waiting, Runnable ending) {
+    public LogThread(Lane lane, Clock clock, Meter meter, Waiting waiting, Runnable ending) {
         this.lane = lane;
         this.clock = clock;
         this.meter = meter;
         this.waiting = waiting;
         this.ending = ending;
-    }
-
-    public static LogThread start() {
-        var clock = new SystemClock();
-        var failed = new CompletableFuture<Void>();
-        var loops = new EventLoops(1, clock, 1, failed::completeExceptionally);
-        return new LogThread(
-                loops.lane("logs"),
-                clock,
-                new Meters(new PrometheusRegistry()),
-                answer -> CompletableFuture.anyOf(answer, failed).join(),
-                loops::close);
     }
 
     StorageContext context(Disk shard) {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.server.backup;
+package io.trijet.broker.backup;
 
+import io.trijet.broker.backup.WaitedLog.NewRecord;
 import io.trijet.broker.node.NodeDirectory;
 import io.trijet.environment.Disk;
 import io.trijet.replication.mode.ReplicationFactory;
-import io.trijet.server.backup.WaitedLog.NewRecord;
-import io.trijet.server.config.ConfigException;
 import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.log.ShardIndexes;
 import io.trijet.shard.state.StateSnapshot;
 import io.trijet.storage.DataDirectory;
@@ -15,11 +15,11 @@ import io.trijet.storage.LogInspection;
 import io.trijet.storage.LogInspection.Entry;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.index.Checkpoints;
-import io.trijet.storage.kept.KeptMessages;
+import io.trijet.storage.kept.KeptBackup;
+import io.trijet.storage.kept.KeptRestore;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +28,7 @@ import java.util.List;
 /// Each record keeps its position, so queue offsets and whatever else speaks of positions stay true, and gets a
 /// new checksum chain, which begins with the new cluster's id: a node of the old cluster can never continue
 /// this log. Every checksum of the backup is checked on the way.
-final class Restore implements NodeDirectory.Contents {
+public final class Restore implements NodeDirectory.Contents {
     /// So much is appended at once.
     private static final long BATCH_BYTES = 1 << 20;
 
@@ -38,36 +38,44 @@ final class Restore implements NodeDirectory.Contents {
     private final NodeConfig config;
     private final Disk root;
     private final LogThread thread;
-    private final BackupRun.Progress progress;
+    private final BackupProgress progress;
 
     /// `root` is the data directory of the node that `config` describes.
-    Restore(Disk backup, NodeConfig config, Disk root, LogThread thread, BackupRun.Progress progress)
-            throws ConfigException, IOException {
+    public Restore(Disk backup, NodeConfig config, Disk root, LogThread thread, BackupProgress progress)
+            throws BackupRejectedException, IOException {
         this.backup = backup;
-        this.manifest = BackupDirectory.read(backup);
+        this.manifest = manifestOf(backup);
         this.config = config;
         this.root = root;
         this.thread = thread;
         this.progress = progress;
         segmentBytes = DataDirectory.identity(backup).orElseThrow().segmentBytes();
-        var shards = manifest.groups().stream().map(BackupManifest.Group::name).toList();
+        var shards = manifest.shards().stream().map(BackupManifest.Shard::name).toList();
         if (!shards.equals(config.shards()))
-            throw new ConfigException(
+            throw new BackupRejectedException(
                     "the backup has the broker names " + String.join(",", shards) + ", the configuration "
                             + String.join(",", config.shards()) + ": set groups = " + String.join(",", shards));
         if (segmentBytes != config.settings().storage().segmentBytes())
-            throw new ConfigException("the backup was taken with segment-size = " + segmentBytes
+            throw new BackupRejectedException("the backup was taken with segment-size = " + segmentBytes
                     + ", the configuration has " + config.settings().storage().segmentBytes() + ": set it to the same");
+    }
+
+    /// The complete backup in a directory that is only read.
+    public static BackupManifest manifestOf(Disk backup) throws IOException {
+        return BackupManifest.read(backup)
+                .orElseThrow(() ->
+                        new IOException("there is no whole backup in the directory: 'trijet backup' makes one, and"
+                                + " continues one that was interrupted"));
     }
 
     @Override
     public void write() throws IOException {
         var members = config.members().stream().map(NodeConfig.Member::node).toList();
-        for (int number = 0; number < manifest.groups().size(); number++) {
-            var shard = manifest.groups().get(number);
+        for (int number = 0; number < manifest.shards().size(); number++) {
+            var shard = manifest.shards().get(number);
             var disk = DataDirectory.shard(root, number);
             long start = writeLog(number, shard, disk);
-            copyKept(number, disk);
+            writeKept(number, shard, start, disk);
             if (shard.state().isPresent()) writeState(number, shard.state().getAsLong(), start, disk);
             else clearState(disk);
             ReplicationFactory.beginAt(disk.directory("replication"), members, shard.term(), shard.end());
@@ -75,7 +83,7 @@ final class Restore implements NodeDirectory.Contents {
     }
 
     /// Returns where the log begins.
-    private long writeLog(int number, BackupManifest.Group shard, Disk disk) throws IOException {
+    private long writeLog(int number, BackupManifest.Shard shard, Disk disk) throws IOException {
         var identity = new LogIdentity(config.clusterId(), shard.name());
         try (var log = WaitedLog.open(thread, disk, identity, config.settings().storage())) {
             var filling = new Filling(shard, identity, log);
@@ -94,11 +102,14 @@ final class Restore implements NodeDirectory.Contents {
         }
     }
 
-    private void copyKept(int number, Disk disk) throws IOException {
+    private void writeKept(int number, BackupManifest.Shard shard, long start, Disk disk) throws IOException {
+        var source = DataDirectory.shard(backup, number);
+        var files = shard.kept().isPresent() ? shard.kept().get() : KeptBackup.numbersIn(source);
         try {
-            KeptMessages.copy(DataDirectory.shard(backup, number), disk);
-        } catch (NoSuchFileException _) {
-            // Version 0.1.0 made the backup, or nothing was kept besides the log.
+            new KeptRestore(source, disk, MessageKeys::read).write(files, start, shard.end());
+        } catch (KeptBackup.DamagedFileException e) {
+            throw new IOException(
+                    "the backup of " + shard.name() + " is damaged (" + e.getMessage() + "): use another backup", e);
         }
     }
 
@@ -126,7 +137,7 @@ final class Restore implements NodeDirectory.Contents {
 
     /// Appends what the backup's log shows, up to where the backup is whole.
     private final class Filling implements LogInspection.Visitor {
-        private final BackupManifest.Group shard;
+        private final BackupManifest.Shard shard;
         private final LogIdentity identity;
         private final WaitedLog log;
         private final List<NewRecord> waiting = new ArrayList<>();
@@ -134,7 +145,7 @@ final class Restore implements NodeDirectory.Contents {
         private long waitingEnd;
         private boolean hasBegun;
 
-        Filling(BackupManifest.Group shard, LogIdentity identity, WaitedLog log) {
+        Filling(BackupManifest.Shard shard, LogIdentity identity, WaitedLog log) {
             this.shard = shard;
             this.identity = identity;
             this.log = log;

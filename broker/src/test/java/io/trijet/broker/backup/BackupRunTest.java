@@ -1,57 +1,54 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.server.backup;
+package io.trijet.broker.backup;
 
-import static io.trijet.server.backup.CopiedCluster.CLUSTER;
-import static io.trijet.server.backup.CopiedCluster.RECORD_BYTES;
+import static io.trijet.broker.backup.CopiedCluster.CLUSTER;
+import static io.trijet.broker.backup.CopiedCluster.RECORD_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.Disk;
-import io.trijet.server.config.ConfigException;
-import io.trijet.server.real.FileDisk;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.LogInspection;
 import io.trijet.storage.LogPoint;
+import io.trijet.storage.StoredValue;
+import io.trijet.world.SimulatedNode;
+import io.trijet.world.World;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Backups of a cluster whose log grows, loses its oldest segments, and cannot always be read.
 class BackupRunTest {
     private static final Instant NOW = Instant.EPOCH;
 
-    @TempDir
-    Path directory;
+    private final World world = new World(1);
+    private final SimulatedNode machine = CommandMachine.start(world, "backup");
+    private final CopiedCluster cluster;
 
-    private final LogThread thread = LogThread.start();
-    private CopiedCluster cluster;
-
-    @BeforeEach
-    void open() throws IOException {
-        cluster = new CopiedCluster(thread, FileDisk.at(directory.resolve("node")));
+    BackupRunTest() throws IOException {
+        var node = CommandMachine.start(world, "n0");
+        cluster = new CopiedCluster(CommandMachine.thread(world, node), node.disk());
     }
 
-    @AfterEach
-    void close() throws IOException {
-        cluster.close();
-        thread.close();
+    /// The log thread of a new process.
+    private LogThread nextRun() {
+        machine.kill();
+        machine.start();
+        return CommandMachine.thread(world, machine);
     }
 
     private BackupManifest backUp() throws Exception {
-        try (var disk = FileDisk.at(directory.resolve("backup"))) {
-            var taken = BackupDirectory.take(disk, CLUSTER);
-            return new BackupRun(cluster, CLUSTER, taken, thread, new ProgressLine(System.err)).run(NOW);
-        }
+        return new BackupRun(cluster, backup(), nextRun(), BackupProgress.NONE).run(NOW);
     }
 
-    private FileDisk backup() throws IOException {
-        return FileDisk.readOnly(directory.resolve("backup"));
+    private Disk backup() {
+        return machine.disk();
     }
 
     /// The end of what the directory holds, every record checked.
@@ -65,10 +62,10 @@ class BackupRunTest {
     @Test
     void a_second_backup_copies_only_what_is_new() throws Exception {
         cluster.grow(20);
-        assertThat(backUp().groups().getFirst().end()).isEqualTo(20L * RECORD_BYTES);
+        assertThat(backUp().shards().getFirst().end()).isEqualTo(20L * RECORD_BYTES);
         cluster.grow(3);
         cluster.failAfter(2);
-        assertThat(backUp().groups().getFirst().end()).isEqualTo(23L * RECORD_BYTES);
+        assertThat(backUp().shards().getFirst().end()).isEqualTo(23L * RECORD_BYTES);
         assertThat(copied()).isEqualTo(cluster.end());
     }
 
@@ -77,13 +74,11 @@ class BackupRunTest {
         cluster.grow(1);
         backUp();
         var grown = new ClusterSource.Cluster("shop", "c1", CLUSTER.segmentBytes(), List.of("broker-a", "broker-b"));
-        try (var disk = FileDisk.at(directory.resolve("backup"))) {
-            var taken = BackupDirectory.take(disk, grown);
-            try (var log = taken.log(thread, 1)) {
-                assertThat(log.last().position()).isZero();
-            }
-            assertThat(DataDirectory.identity(disk).orElseThrow().shards()).isEqualTo(grown.shards());
+        var thread = nextRun();
+        try (var log = BackupDirectory.take(backup(), grown).log(thread, 1)) {
+            assertThat(log.last().position()).isZero();
         }
+        assertThat(DataDirectory.identity(backup()).orElseThrow().shards()).isEqualTo(grown.shards());
         assertThat(copied()).isEqualTo(cluster.end());
     }
 
@@ -92,8 +87,7 @@ class BackupRunTest {
         cluster.grow(20);
         cluster.failAfter(5);
         assertThatThrownBy(this::backUp).hasMessageContaining("no node answers");
-        assertThatThrownBy(() -> StoredBackup.open(directory.resolve("backup")))
-                .hasMessageContaining("no whole backup");
+        assertThatThrownBy(() -> Restore.manifestOf(backup())).hasMessageContaining("no whole backup");
         cluster.failAfter(5);
         backUp();
         assertThat(copied()).isEqualTo(cluster.end());
@@ -103,7 +97,7 @@ class BackupRunTest {
     void a_first_copy_that_retention_overtakes_begins_anew_at_what_is_left() throws Exception {
         cluster.grow(40);
         cluster.beforeNextRead(() -> cluster.deleteBelow(8192));
-        var group = backUp().groups().getFirst();
+        var group = backUp().shards().getFirst();
         assertThat(group.state()).hasValue(40L * RECORD_BYTES);
         assertThat(copied()).isEqualTo(cluster.end());
         assertThat(DataDirectory.shard(backup(), 0).directory("log").names().getFirst())
@@ -118,7 +112,7 @@ class BackupRunTest {
         cluster.grow(40);
         cluster.deleteBelow(16384);
         assertThatThrownBy(this::backUp)
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(BackupRejectedException.class)
                 .hasMessageContaining("back up to an empty directory");
         assertThat(copied()).isEqualTo(before);
     }
@@ -130,8 +124,9 @@ class BackupRunTest {
         cluster.deleteBelow(8192);
         cluster.grow(1);
         backUp();
-        assertThat(directory.resolve("backup/group-0/log/00000000000000004096")).doesNotExist();
-        assertThat(directory.resolve("backup/group-0/log/00000000000000008192")).exists();
+        assertThat(DataDirectory.shard(backup(), 0).directory("log").names())
+                .contains("00000000000000008192")
+                .doesNotContain("00000000000000004096");
     }
 
     @Test
@@ -144,7 +139,7 @@ class BackupRunTest {
         assertThatThrownBy(this::backUp).hasMessageContaining("no node has position");
         cluster.grow(10);
         assertThatThrownBy(this::backUp)
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(BackupRejectedException.class)
                 .hasMessageContaining("gave up messages of broker-a")
                 .hasMessageContaining("back up to an empty directory");
         assertThat(copied()).isEqualTo(before);
@@ -164,9 +159,34 @@ class BackupRunTest {
 
     @Test
     void a_directory_with_other_files_is_refused_and_not_changed() throws Exception {
-        Files.createDirectories(directory.resolve("backup"));
-        Files.writeString(directory.resolve("backup/letter.txt"), "dear");
+        backup().replace("letter.txt", MemorySegment.ofArray(new byte[4]));
         assertThatThrownBy(this::backUp).hasMessageContaining("letter.txt");
         assertThat(backup().names()).containsExactly("letter.txt");
+    }
+
+    @Test
+    void a_manifest_of_an_earlier_version_is_read_and_keeps_its_fingerprint() throws Exception {
+        var json =
+                "{\"cluster\":\"shop\",\"clusterId\":\"c1\",\"takenAt\":\"1970-01-01T00:00:00Z\",\"groups\":[{\"name\":\"broker-a\",\"start\":0,\"end\":512,\"term\":1,\"state\":null}]}"
+                        .getBytes(StandardCharsets.UTF_8);
+        new StoredValue(backup(), "backup.json").write(json);
+        var checksum = new CRC32C();
+        checksum.update(json);
+
+        var manifest = Restore.manifestOf(backup());
+        assertThat(manifest.shards())
+                .containsExactly(
+                        new BackupManifest.Shard("broker-a", 0, 512, 1, OptionalLong.empty(), Optional.empty()));
+        assertThat(manifest.fingerprint())
+                .isEqualTo("c1/1970-01-01T00:00:00Z/" + Long.toHexString(checksum.getValue()));
+    }
+
+    @Test
+    void a_manifest_names_its_kept_files() throws Exception {
+        var shard = new BackupManifest.Shard(
+                "broker-a", 4096, 8192, 1, OptionalLong.of(5000), Optional.of(List.of(0L, 1L, 2L, 7L, 9L, 10L)));
+        var manifest = new BackupManifest("shop", "c1", "now", List.of(shard, shard.withKept(List.of())));
+        manifest.write(backup());
+        assertThat(BackupManifest.read(backup())).contains(manifest);
     }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.server.backup;
+package io.trijet.broker.backup;
 
+import io.trijet.broker.backup.WaitedLog.NewRecord;
 import io.trijet.environment.Disk;
-import io.trijet.server.backup.WaitedLog.NewRecord;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.LogIdentity;
 import io.trijet.storage.LogPoint;
@@ -16,6 +16,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// A cluster of one group that is backed up: its log grows, loses its oldest segments or its end, and cannot always be
 /// read.
@@ -84,6 +85,11 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
     }
 
     @Override
+    public OptionalLong confirmedEnd(String shard) throws IOException {
+        return OptionalLong.of(log.last().position());
+    }
+
+    @Override
     public Extent extent(String group, long end) throws IOException {
         long safeEnd = log.last().position();
         if (safeEnd < end) throw new IOException("no node has position " + end);
@@ -105,8 +111,8 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
     }
 
     @Override
-    public Optional<State> state(String group) throws IOException {
-        return Optional.of(new State(log.last().position(), MemorySegment.ofArray(new byte[] {1, 2, 3})));
+    public State state(String group) throws IOException {
+        return new State(log.last().position(), MemorySegment.ofArray(new byte[] {1, 2, 3}));
     }
 
     @Override

@@ -1,44 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.server.backup;
+package io.trijet.broker.backup;
 
-import static io.trijet.server.backup.CopiedCluster.CLUSTER;
+import static io.trijet.broker.backup.CopiedCluster.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
-import io.trijet.server.config.ConfigException;
-import io.trijet.server.config.Configuration;
-import io.trijet.server.config.ServerConfig;
+import io.trijet.replication.FlushMode;
+import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.LogInspection;
+import io.trijet.storage.StorageConfig;
 import io.trijet.world.NodeDied;
 import io.trijet.world.SimulatedDisk;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.World;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Backups on a disk that is full, damaged, or whose machine dies in any call: what was whole stays whole, and the next
 /// run makes it whole again. The same for restores.
 class BackupFaultsTest {
     private static final int FIRST = 20;
     private static final int MORE = 18;
-    private static final BackupRun.Progress SILENT =
-            new ProgressLine(new PrintStream(new ByteArrayOutputStream(), false, StandardCharsets.UTF_8));
-
     /// A machine that `trijet backup` runs on, and a cluster elsewhere.
     private static final class Scene {
         private final World world;
@@ -47,27 +37,14 @@ class BackupFaultsTest {
 
         Scene(long seed) throws IOException {
             world = new World(seed);
-            var network = new SimulatedNetwork(world);
-            machine = new SimulatedNode(world, network, new NodeId("backup"));
-            machine.start();
-            var node = new SimulatedNode(world, network, new NodeId("n0"));
-            node.start();
+            machine = CommandMachine.start(world, "backup");
+            var node = CommandMachine.start(world, "n0");
             cluster = new CopiedCluster(thread(node), node.disk());
             cluster.grow(FIRST);
         }
 
         private LogThread thread(SimulatedNode node) {
-            return new LogThread(
-                    node.lane("logs"),
-                    node.clock(),
-                    node.meter(),
-                    answer -> {
-                        world.runUntil(
-                                () -> answer.isDone() || !node.isUp(),
-                                Duration.ofHours(1).toNanos());
-                        if (!node.isUp()) throw new CompletionException(new IOException("the process has ended"));
-                    },
-                    () -> {});
+            return CommandMachine.thread(world, node);
         }
 
         SimulatedDisk disk() {
@@ -78,9 +55,8 @@ class BackupFaultsTest {
             return disk().directory("group-0").directory("log");
         }
 
-        BackupManifest backUp() throws ConfigException, IOException {
-            var taken = BackupDirectory.take(disk(), CLUSTER);
-            return new BackupRun(cluster, CLUSTER, taken, thread(machine), SILENT).run(Instant.EPOCH);
+        BackupManifest backUp() throws BackupRejectedException, IOException {
+            return new BackupRun(cluster, disk(), thread(machine), BackupProgress.NONE).run(Instant.EPOCH);
         }
 
         /// The next run of the command, on the same machine.
@@ -94,7 +70,7 @@ class BackupFaultsTest {
         Optional<Long> wholeEnd() throws IOException {
             var manifest = BackupManifest.read(disk());
             if (manifest.isEmpty()) return Optional.empty();
-            var group = manifest.get().groups().getFirst();
+            var group = manifest.get().shards().getFirst();
             var report = LogInspection.verify(DataDirectory.shard(disk(), 0), CLUSTER.segmentBytes());
             assertThat(report.damage()).isEmpty();
             assertThat(report.end().position()).isGreaterThanOrEqualTo(group.end());
@@ -137,7 +113,7 @@ class BackupFaultsTest {
     }
 
     /// The exception that a caller sees after the end of its process says nothing.
-    private static boolean dies(Scene scene) throws ConfigException, IOException {
+    private static boolean dies(Scene scene) throws BackupRejectedException, IOException {
         try {
             scene.backUp();
         } catch (NodeDied _) {
@@ -180,14 +156,14 @@ class BackupFaultsTest {
         scene.cluster.grow(MORE);
         scene.segments().rot("00000000000000008192", 700, 3);
         assertThatThrownBy(scene::backUp)
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(BackupRejectedException.class)
                 .hasMessageContaining("damaged from position 8704 on")
                 .hasMessageContaining("back up to an empty directory");
 
         scene.again();
         scene.disk().rot("VERSION", 5, 1);
         assertThatThrownBy(scene::backUp)
-                .isInstanceOf(ConfigException.class)
+                .isInstanceOf(BackupRejectedException.class)
                 .hasMessageContaining("back up to an empty directory");
     }
 
@@ -202,10 +178,12 @@ class BackupFaultsTest {
     }
 
     @Test
-    void a_restore_that_dies_in_any_call_is_done_again(@TempDir Path directory) throws Exception {
-        var settings = Map.of("segment-size", "4096", "max-message", "1024", "groups", "broker-a");
-        var file = Files.createFile(directory.resolve("node.conf"));
-        var config = ServerConfig.of(Configuration.load(file, Map.of(), settings), "c2");
+    void a_restore_that_dies_in_any_call_is_done_again() throws Exception {
+        var member = new NodeConfig.Member(
+                new NodeId("n0"), new Address("127.0.0.1", 10_911), new Address("127.0.0.1", 9876));
+        var settings = NodeConfig.Settings.defaults(StorageConfig.withSegments(CLUSTER.segmentBytes()), FlushMode.SYNC);
+        var config = new NodeConfig(
+                "shop", "c2", member.node(), List.of(member), CLUSTER.shards(), ReplicationMode.RAFT, settings);
         for (int call = 0; ; call++) {
             var scene = new Scene(call);
             scene.backUp();
@@ -213,11 +191,11 @@ class BackupFaultsTest {
             var node = new SimulatedNode(scene.world, new SimulatedNetwork(scene.world), new NodeId("n0"));
             node.start();
             node.disk().faults().crashAtCall(call, call % 2 == 0 ? node::kill : node::cutPower);
-            boolean died = !restores(backup, config.node(), scene, node);
+            boolean died = !restores(backup, config, scene, node);
             if (died) {
                 node.disk().faults().clear();
                 node.start();
-                assertThat(restores(backup, config.node(), scene, node)).isTrue();
+                assertThat(restores(backup, config, scene, node)).isTrue();
             }
             var report = LogInspection.verify(DataDirectory.shard(node.disk(), 0), CLUSTER.segmentBytes());
             assertThat(report.damage()).isEmpty();
@@ -233,9 +211,9 @@ class BackupFaultsTest {
 
     /// False if the node's machine dies.
     private static boolean restores(SimulatedDisk backup, NodeConfig config, Scene scene, SimulatedNode node)
-            throws ConfigException, IOException {
+            throws BackupRejectedException, IOException {
         try {
-            new Restore(backup, config, node.disk(), scene.thread(node), SILENT).write();
+            new Restore(backup, config, node.disk(), scene.thread(node), BackupProgress.NONE).write();
         } catch (NodeDied _) {
             return false;
         } catch (IOException e) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.server.backup;
+package io.trijet.broker.backup;
 
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.kept.KeptAnswer;
@@ -8,9 +8,10 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// A cluster as a backup reads it. Every answer may come from another node.
-interface ClusterSource {
+public interface ClusterSource {
     /// Identity of the cluster; `shards` in the order of their numbers.
     record Cluster(String name, String id, long segmentBytes, List<String> shards) {
         public Cluster {
@@ -33,6 +34,10 @@ interface ClusterSource {
 
     Cluster cluster() throws IOException;
 
+    /// A position below which the shard's log has all that was acknowledged before the call; empty if the cluster's
+    /// version cannot say, or the operator does not want to wait for a leader.
+    OptionalLong confirmedEnd(String shard) throws IOException;
+
     /// Waits for a node that has as much as a backup which ends at `end`.
     Extent extent(String shard, long end) throws IOException;
 
@@ -43,6 +48,6 @@ interface ClusterSource {
     /// What comes next of the messages that the shard keeps besides its log. Waits for a node that knows.
     KeptAnswer kept(String shard, KeptAsk ask) throws IOException;
 
-    /// The youngest checkpoint; empty if the log is all that there is.
-    Optional<State> state(String shard) throws IOException;
+    /// The youngest checkpoint. Waits for a node that has one.
+    State state(String shard) throws IOException;
 }

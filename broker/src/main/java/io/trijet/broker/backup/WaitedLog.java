@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.server.backup;
+package io.trijet.broker.backup;
 
 import io.trijet.environment.Disk;
 import io.trijet.storage.CommitLog;
@@ -36,11 +36,6 @@ final class WaitedLog implements AutoCloseable {
             CommitLog.format(context, identity, config);
             return new WaitedLog(thread, CommitLog.open(context, identity, config, DamagePolicy.REFUSE));
         });
-    }
-
-    /// What the shard, whose directory this is, keeps besides the log.
-    WaitedKept kept(Disk shard) throws IOException {
-        return WaitedKept.open(thread, shard, log);
     }
 
     /// The point that the log's first record follows.

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.backup;
+
+import io.trijet.environment.Disk;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+
+/// Copies what a backup directory lacks of a running cluster, shard by shard, and then declares it complete.
+///
+/// The first shard comes last: it knows the topics, so every message of the others has one. Interrupted at any moment,
+/// the copy is continued by the next run, and the last complete backup stays what it was.
+public final class BackupRun {
+    private final ClusterSource source;
+    private final Disk root;
+    private final LogThread thread;
+    private final BackupProgress progress;
+
+    /// `root` is the backup directory.
+    public BackupRun(ClusterSource source, Disk root, LogThread thread, BackupProgress progress) {
+        this.source = source;
+        this.root = root;
+        this.thread = thread;
+        this.progress = progress;
+    }
+
+    /// After an `IOException` the next run goes on where this one ended.
+    public BackupManifest run(Instant now) throws BackupRejectedException, IOException {
+        var cluster = source.cluster();
+        var directory = BackupDirectory.take(root, cluster);
+        var copied = new ArrayList<BackupManifest.Shard>();
+        for (int number = cluster.shards().size() - 1; number >= 0; number--) {
+            try (var log = directory.log(thread, number)) {
+                copied.addFirst(new ShardBackup(source, directory, number, log, progress).copy());
+            }
+        }
+        // The node that answered first may have been behind; the one that gave the first shard's end is not.
+        var shards = source.cluster().shards();
+        if (shards.size() > copied.size())
+            throw new IOException("the cluster has a new broker name: " + shards.getLast());
+        var manifest = new BackupManifest(cluster.name(), cluster.id(), now.toString(), copied);
+        directory.complete(manifest, thread);
+        return manifest;
+    }
+}

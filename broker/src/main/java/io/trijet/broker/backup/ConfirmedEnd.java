@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.backup;
+
+import io.trijet.broker.BrokerNode;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.Leadership;
+import java.util.function.Consumer;
+
+/// How far a shard's log must be copied to have every message that was acknowledged before now. A replica's own safe
+/// end does not say that: it may lag, or be cut off.
+public sealed interface ConfirmedEnd {
+    /// The leader's safe end, after it has confirmed that it leads.
+    record At(long position) implements ConfirmedEnd {}
+
+    /// No leader has answered.
+    record NoLeader() implements ConfirmedEnd {}
+
+    /// The leader may have a version that cannot be asked.
+    record Unsupported() implements ConfirmedEnd {}
+
+    /// Asks the leader through a node. Any thread; the answer comes within the request budget.
+    static void ask(BrokerNode node, String shard, Consumer<ConfirmedEnd> whenKnown) {
+        if (node.view().featureLevel() < FeatureLevel.OWNERSHIP) {
+            boolean isLed = node.view(shard)
+                    .filter(view -> hasLeader(view.replication().leadership()))
+                    .isPresent();
+            whenKnown.accept(isLed ? new Unsupported() : new NoLeader());
+            return;
+        }
+        node.requests()
+                .ask(
+                        shard,
+                        RequestCode.READ_INDEX,
+                        Fields.NONE,
+                        Response.NO_BODY,
+                        node.config().own().broker(),
+                        answer -> whenKnown.accept(answer.filter(frame -> frame.code() == ResponseCode.SUCCESS)
+                                .map(frame -> frame.fields().get("position"))
+                                .<ConfirmedEnd>map(position -> new At(Long.parseLong(position)))
+                                .orElseGet(NoLeader::new)));
+    }
+
+    private static boolean hasLeader(Leadership leadership) {
+        return !(leadership instanceof Leadership.Following following)
+                || following.leader().isPresent();
+    }
+}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.backup;
+
+import io.trijet.environment.Clock;
+import io.trijet.storage.kept.KeptAnswer;
+import io.trijet.storage.kept.KeptAsk;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/// A cluster that is read through any of its nodes. One that does not answer, or does not have yet what is asked for,
+/// is passed over for the next; when none can answer, they are asked again until the patience ends.
+public final class FailoverSource implements ClusterSource {
+    private static final Duration PAUSE = Duration.ofMillis(300);
+
+    private final List<SourceNode> nodes;
+    private final Patience patience;
+    private final boolean needsLeader;
+
+    /// The node that answered last, and is asked first.
+    private int current;
+
+    /// Of the nodes that have reported theirs.
+    private final Map<SourceNode, String> clusterIds = new HashMap<>();
+
+    /// That of the first node that answered.
+    private Optional<String> clusterId = Optional.empty();
+
+    /// How long and how a source waits. `whenWaiting` gets, once for each wait, what is waited for.
+    public record Patience(Duration limit, Clock clock, Pause pause, Consumer<String> whenWaiting) {}
+
+    /// Blocks the caller for a while.
+    public interface Pause {
+        void of(Duration time) throws IOException;
+    }
+
+    private interface Request<T> {
+        /// An `IOException` has the reason to ask another node.
+        T to(SourceNode node) throws IOException;
+    }
+
+    /// Without `needsLeader` it gives what the nodes have, however old that is.
+    public FailoverSource(List<? extends SourceNode> nodes, Patience patience, boolean needsLeader) {
+        this.nodes = List.copyOf(nodes);
+        this.patience = patience;
+        this.needsLeader = needsLeader;
+    }
+
+    @Override
+    public Cluster cluster() throws IOException {
+        return ask(SourceNode::cluster);
+    }
+
+    @Override
+    public OptionalLong confirmedEnd(String shard) throws IOException {
+        if (!needsLeader) return OptionalLong.empty();
+        return ask(node -> switch (node.confirmedEnd(shard)) {
+            case ConfirmedEnd.At(long position) -> OptionalLong.of(position);
+            case ConfirmedEnd.Unsupported() -> OptionalLong.empty();
+            case ConfirmedEnd.NoLeader() ->
+                throw new IOException(
+                        node.address() + " reaches no leader of " + shard
+                                + ", so it may lack acknowledged messages: start the nodes that are away, or copy what it has with --without-leader");
+        });
+    }
+
+    @Override
+    public Extent extent(String shard, long end) throws IOException {
+        return ask(node -> {
+            var extent = node.extent(shard, end);
+            if (extent.safeEnd() < end)
+                throw new IOException(node.address() + " has " + shard + " up to position " + extent.safeEnd()
+                        + ", this backup up to " + end + ": start the nodes that are away; if a promotion gave up"
+                        + " messages, back up to an empty directory");
+            return extent;
+        });
+    }
+
+    @Override
+    public Optional<MemorySegment> records(String shard, long from) throws IOException {
+        return ask(node -> {
+            var records = node.records(shard, from);
+            if (records.isPresent() && records.get().byteSize() == 0)
+                throw new IOException(node.address() + " does not have what follows position " + from + " of " + shard);
+            return records;
+        });
+    }
+
+    @Override
+    public KeptAnswer kept(String shard, KeptAsk ask) throws IOException {
+        return ask(node -> node.kept(shard, ask));
+    }
+
+    @Override
+    public State state(String shard) throws IOException {
+        return ask(node -> node.state(shard)
+                .orElseThrow(() -> new IOException(node.address() + " has no checkpoint of " + shard + " yet")));
+    }
+
+    private <T> T ask(Request<T> request) throws IOException {
+        long deadline = patience.clock.nanos() + patience.limit.toNanos();
+        var reasons = new TreeSet<String>();
+        for (boolean isFirst = true; ; isFirst = false) {
+            reasons.clear();
+            for (int tried = 0; tried < nodes.size(); tried++) {
+                try {
+                    return request.to(ofCluster(nodes.get(current)));
+                } catch (IOException e) {
+                    reasons.add(String.valueOf(e.getMessage()));
+                }
+                current = (current + 1) % nodes.size();
+            }
+            var why = String.join("\n", reasons);
+            if (patience.clock.nanos() - deadline >= 0) throw new IOException(why);
+            if (isFirst)
+                patience.whenWaiting.accept(
+                        "waiting up to " + patience.limit.toSeconds() + " s for a node that can go on:\n" + why);
+            patience.pause.of(PAUSE);
+        }
+    }
+
+    /// Nodes of other clusters may run on the same machine.
+    private SourceNode ofCluster(SourceNode node) throws IOException {
+        var id = clusterIds.get(node);
+        if (id == null) id = node.cluster().id();
+        clusterIds.put(node, id);
+        if (clusterId.isEmpty()) clusterId = Optional.of(id);
+        if (!clusterId.get().equals(id)) throw new IOException(node.address() + " belongs to another cluster");
+        return node;
+    }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.backup;
+
+import io.trijet.broker.backup.ClusterSource.Extent;
+import io.trijet.broker.backup.ClusterSource.State;
+import io.trijet.shard.state.StateSnapshot;
+import io.trijet.storage.index.TopicStarts;
+import io.trijet.storage.kept.KeptBackup;
+import io.trijet.storage.record.CorruptRecordException;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// Brings one shard's part of a backup directory up to date: its log, its kept files and a broker state.
+///
+/// The log comes last, and is copied up to a position that the leader confirms then. So it has all that was
+/// acknowledged before the backup began, and it is at least as new as every other part: no kept file reaches beyond
+/// it, and it names the object of each file that the cluster has archived meanwhile.
+final class ShardBackup {
+    /// Retention may overtake a first copy while its kept files are copied. Each round has fewer of them left.
+    private static final int MAX_ROUNDS = 10;
+
+    private final ClusterSource source;
+    private final BackupDirectory directory;
+    private final int number;
+    private final String shard;
+    private final WaitedLog log;
+    private final KeptBackup kept;
+    private final BackupProgress progress;
+
+    /// The last end that the log was copied to came from a leader.
+    private boolean isConfirmed;
+
+    ShardBackup(ClusterSource source, BackupDirectory directory, int number, WaitedLog log, BackupProgress progress)
+            throws BackupRejectedException, IOException {
+        this.source = source;
+        this.directory = directory;
+        this.number = number;
+        this.shard = directory.shardName(number);
+        this.log = log;
+        this.kept = directory.kept(number);
+        this.progress = progress;
+    }
+
+    BackupManifest.Shard copy() throws BackupRejectedException, IOException {
+        long start = continueLog(0);
+        // A log from 0 on says everything.
+        if (start == 0) return done(start, OptionalLong.empty(), List.of());
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            var before = log.startPoint();
+            kept.copy(ask -> source.kept(shard, ask), start, bytes -> progress.kept(shard, bytes));
+            var state = source.state(shard);
+            long next = continueLog(Math.max(kept.end(), state.position()));
+            if (log.startPoint().equals(before) && state.position() >= before.position()) return done(start, state);
+            start = next;
+        }
+        throw new IOException("retention deletes the log of " + shard + " faster than this backup copies it");
+    }
+
+    private BackupManifest.Shard done(long start, State state) throws IOException {
+        directory.save(number, state);
+        if (!kept.numbers().isEmpty()) {
+            var snapshot = StateSnapshot.restore(state.bytes());
+            kept.dropUnserved(TopicStarts.in(snapshot.nextOffsets()), snapshot.logStart());
+        }
+        if (kept.archivedBytes() > 0)
+            progress.note(
+                    Math.ceilDiv(kept.archivedBytes(), 1 << 20) + " MiB of " + shard
+                            + " are in the archive only: a restore needs it, and finds them there until archive-grace after their retention ends");
+        return done(start, OptionalLong.of(state.position()), kept.numbers());
+    }
+
+    private BackupManifest.Shard done(long start, OptionalLong state, List<Long> keptFiles) throws IOException {
+        if (!isConfirmed)
+            progress.note("no leader has confirmed the end of " + shard
+                    + ": the backup has what the node had, which may not be all");
+        log.force();
+        var last = log.last();
+        return new BackupManifest.Shard(shard, start, last.position(), last.term(), state, Optional.of(keptFiles));
+    }
+
+    /// Copies the log up to its end of now, and at least up to `least`. Returns the position below which the cluster or
+    /// the copy does not have it.
+    private long continueLog(long least) throws BackupRejectedException, IOException {
+        var confirmed = source.confirmedEnd(shard);
+        isConfirmed = confirmed.isPresent();
+        var extent = source.extent(shard, log.last().position());
+        if (!extent.isContinuing(log.last())) {
+            beginAnew(extent, gaveUpMessages());
+            kept.clear();
+        }
+        copyLog(extent, Math.max(least, Math.max(extent.safeEnd(), confirmed.orElse(0))));
+        return Math.max(log.startPoint().position(), extent.start().position());
+    }
+
+    private void copyLog(Extent extent, long end) throws BackupRejectedException, IOException {
+        var known = extent;
+        long position = log.last().position();
+        progress.begins(shard, position, end);
+        while (position < end) {
+            var records = position < known.start().position()
+                    ? Optional.<MemorySegment>empty()
+                    : source.records(shard, position);
+            if (records.isPresent()) {
+                position = append(records.get());
+            } else {
+                known = source.extent(shard, position);
+                position = beginAnew(
+                        known, "retention has deleted what follows this backup of " + shard + " in the cluster");
+                progress.begins(shard, position, end);
+            }
+            progress.at(position);
+        }
+    }
+
+    private long append(MemorySegment records) throws BackupRejectedException, IOException {
+        try {
+            return log.appendCopy(records);
+        } catch (IOException e) {
+            if (!(e.getCause() instanceof CorruptRecordException)) throw e;
+            throw new BackupRejectedException(gaveUpMessages() + BackupDirectory.ELSEWHERE, e);
+        }
+    }
+
+    private String gaveUpMessages() {
+        return "the cluster gave up messages of " + shard + " that this backup has, in a promotion";
+    }
+
+    /// `why` the copy cannot go on. A complete one is kept.
+    private long beginAnew(Extent extent, String why) throws BackupRejectedException, IOException {
+        if (directory.hasComplete(number)) throw new BackupRejectedException(why + BackupDirectory.ELSEWHERE);
+        log.beginAt(extent.start());
+        return extent.start().position();
+    }
+}

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.server.backup;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.trijet.broker.backup.LogThread;
+import io.trijet.server.metrics.Meters;
+import io.trijet.server.real.EventLoops;
+import io.trijet.server.real.SystemClock;
+import java.util.concurrent.CompletableFuture;
+
+/// Starts the real thread on which a command opens and changes logs.
+public final class LogThreads {
+    private LogThreads() {}
+
+    public static LogThread start() {
+        var clock = new SystemClock();
+        var failed = new CompletableFuture<Void>();
+        var loops = new EventLoops(1, clock, 1, failed::completeExceptionally);
+        return new LogThread(
+                loops.lane("logs"),
+                clock,
+                new Meters(new PrometheusRegistry()),
+                answer -> CompletableFuture.anyOf(answer, failed).join(),
+                loops::close);
+    }
+}

@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.kept;
+
+import io.trijet.environment.Disk;
+import io.trijet.storage.record.CorruptRecordException;
+import io.trijet.storage.record.RecordLayout;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
+import java.util.zip.CRC32C;
+
+/// The kept files of one shard in a backup directory. For a command that waits: each call blocks, and is durable on
+/// return.
+///
+/// A file of the last complete backup stays on the disk even if a newer one replaces it, until `deleteAllBut`: that
+/// backup must remain restorable until the next one is complete.
+public final class KeptBackup {
+    static final String DIRECTORY = "kept";
+    private static final String FILE_NAME = "[0-9]{20}";
+    private static final long NO_FILE = -1;
+
+    /// Attempts to get one file undamaged; each may come from another node.
+    private static final int MAX_ATTEMPTS = 3;
+
+    /// A running cluster, as far as it has kept files.
+    public interface Source {
+        KeptAnswer ask(KeptAsk ask) throws IOException;
+    }
+
+    /// A kept file of a backup is not as it was written.
+    public static final class DamagedFileException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        DamagedFileException(String name, String fault) {
+            super("the file " + DIRECTORY + "/" + name + " " + fault);
+        }
+    }
+
+    private final Disk disk;
+    private final Set<Long> ofLastBackup;
+
+    /// Oldest first. Each begins after the one before it, and counts where they overlap.
+    private final List<KeptFile> files = new ArrayList<>();
+
+    private long nextNumber;
+
+    private KeptBackup(Disk disk, Set<Long> ofLastBackup) {
+        this.disk = disk;
+        this.ofLastBackup = ofLastBackup;
+    }
+
+    /// Opens what earlier runs have left in a shard's directory, complete or interrupted.
+    public static KeptBackup open(Disk shard, Collection<Long> ofLastBackup) throws IOException {
+        var backup = new KeptBackup(shard.directory(DIRECTORY), Set.copyOf(ofLastBackup));
+        var numbers = new TreeSet<>(numbersIn(shard));
+        numbers.addAll(ofLastBackup);
+        for (long number : numbers) {
+            backup.add(file(backup.disk, number));
+            backup.nextNumber = number + 1;
+        }
+        return backup;
+    }
+
+    /// The numbers of all files in a shard's directory, which is only read.
+    public static List<Long> numbersIn(Disk shard) throws IOException {
+        if (!shard.hasDirectory(DIRECTORY)) return List.of();
+        return shard.directory(DIRECTORY).names().stream()
+                .filter(name -> name.matches(FILE_NAME))
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    static String name(long number) {
+        return String.format(Locale.ROOT, "%020d", number);
+    }
+
+    static KeptFile file(Disk disk, long number) throws IOException {
+        var name = name(number);
+        if (!disk.exists(name)) throw new DamagedFileException(name, "is missing");
+        return KeptFile.open(disk, name).orElseThrow(() -> new DamagedFileException(name, "is damaged"));
+    }
+
+    /// The files that belong to the next complete backup.
+    public List<Long> numbers() {
+        return files.stream().map(KeptFile::sequence).toList();
+    }
+
+    /// Where the last file's range of the log ends; 0 without files.
+    public long end() {
+        return files.isEmpty() ? 0 : files.getLast().to();
+    }
+
+    /// Bytes of messages that are in the archive only: the backup has just their index.
+    public long archivedBytes() {
+        return files.stream()
+                .filter(KeptFile::isArchived)
+                .mapToLong(KeptFile::dataBytes)
+                .sum();
+    }
+
+    /// Copies what is missing here of the kept records below `until`. `copied` gets the size of each new file.
+    ///
+    /// It begins with the last file that is here, because the cluster may have written that range again with more
+    /// in it.
+    public void copy(Source source, long until, LongConsumer copied) throws IOException {
+        var point = resumePoint();
+        int attempts = 0;
+        while (point.end() < until) {
+            switch (source.ask(new KeptAsk(point, until, NO_FILE, 0))) {
+                case KeptAnswer.Whole _ -> {
+                    return;
+                }
+                // The cluster no longer has the last message that is here: what it has replaces all.
+                case KeptAnswer.Unknown _ -> {
+                    clear();
+                    point = KeptPoint.NOTHING;
+                }
+                case KeptAnswer.Piece first -> {
+                    if (isLast(first) || take(source, new KeptAsk(point, until, first.file(), 0), first, copied)) {
+                        point = new KeptPoint(end(), -1, 0);
+                        attempts = 0;
+                    } else if (++attempts == MAX_ATTEMPTS) {
+                        throw new IOException("the kept file after position " + point.end()
+                                + " came damaged, or changed while it was read, " + MAX_ATTEMPTS
+                                + " times: /health/ready of the node names damage");
+                    }
+                }
+            }
+        }
+    }
+
+    /// The last record that is here proves that the cluster still has the same history.
+    private KeptPoint resumePoint() throws IOException {
+        if (files.isEmpty()) return KeptPoint.NOTHING;
+        var last = files.getLast();
+        if (last.isArchived()) return new KeptPoint(last.from(), -1, 0);
+        try {
+            long record = last.lastRecord();
+            return new KeptPoint(last.from(), record, RecordLayout.crc(last.record(record, ArchivedRecords.NONE), 0));
+        } catch (CorruptRecordException _) {
+            // It is copied again.
+            return new KeptPoint(last.from(), -1, 0);
+        } finally {
+            last.rest();
+        }
+    }
+
+    private boolean isLast(KeptAnswer.Piece first) throws IOException {
+        if (files.isEmpty() || first.bytes().byteSize() < KeptShape.BYTES) return false;
+        return KeptShape.decode(first.bytes().asSlice(0, KeptShape.BYTES), first.total())
+                        .filter(files.getLast().shape()::equals)
+                        .isPresent()
+                && isSound(disk, files.getLast());
+    }
+
+    /// False if the file is damaged, or the source has gone on with another one.
+    private boolean take(Source source, KeptAsk ask, KeptAnswer.Piece first, LongConsumer copied) throws IOException {
+        if (disk.usableBytes() < first.total())
+            throw new IOException("the disk that this is written to is full: make room there");
+        disk.delete(KeptExchange.NAME);
+        try (var target = disk.create(KeptExchange.NAME, 0)) {
+            target.write(0, first.bytes());
+            for (long at = first.bytes().byteSize(); at < first.total(); ) {
+                var answer = source.ask(new KeptAsk(ask.point(), ask.until(), ask.file(), at));
+                if (!(answer instanceof KeptAnswer.Piece next) || !isNext(first, at, next)) return false;
+                target.write(at, next.bytes());
+                at += next.bytes().byteSize();
+            }
+            target.force();
+        }
+        var taken = KeptFile.open(disk, KeptExchange.NAME);
+        if (taken.isEmpty() || !isSound(disk, taken.get())) return false;
+        disk.rename(KeptExchange.NAME, name(nextNumber));
+        disk.forceNames();
+        add(file(disk, nextNumber++));
+        copied.accept(first.total());
+        return true;
+    }
+
+    private static boolean isNext(KeptAnswer.Piece first, long offset, KeptAnswer.Piece next) {
+        return next.file() == first.file() && next.total() == first.total() && next.offset() == offset;
+    }
+
+    /// Reads the file against its checksum. One that has only an index has no such checksum.
+    static boolean isSound(Disk disk, KeptFile file) throws IOException {
+        if (file.isArchived()) return true;
+        var checksum = new CRC32C();
+        var piece = MemorySegment.ofArray(new byte[(int) Math.min(file.bytes(), 1 << 20)]);
+        long end = file.bytes() - KeptShape.BYTES;
+        try (var source = disk.open(file.name())) {
+            for (long at = KeptShape.BYTES; at < end; at += piece.byteSize()) {
+                var bytes = piece.asSlice(0, Math.min(piece.byteSize(), end - at));
+                source.read(at, bytes);
+                checksum.update(bytes.asByteBuffer());
+            }
+        }
+        return (int) checksum.getValue() == file.wholeChecksum();
+    }
+
+    private void add(KeptFile file) throws IOException {
+        while (!files.isEmpty() && files.getLast().from() >= file.from()) remove(files.getLast());
+        files.add(file);
+    }
+
+    private void remove(KeptFile file) throws IOException {
+        files.remove(file);
+        if (!ofLastBackup.contains(file.sequence())) disk.delete(file.name());
+    }
+
+    /// Leaves out all files: they are of a history that the cluster gave up.
+    public void clear() throws IOException {
+        while (!files.isEmpty()) remove(files.getLast());
+        disk.forceNames();
+    }
+
+    /// Leaves out the files of which nothing is served by a state that has these topic starts. That state knows which
+    /// topics are kept only below `logStart`.
+    public void dropUnserved(SortedMap<String, Long> starts, long logStart) throws IOException {
+        for (var file : List.copyOf(files))
+            if (file.to() <= logStart && !KeptMessages.isServed(file, starts)) remove(file);
+    }
+
+    /// Deletes the files of a shard's directory that a complete backup does not name.
+    public static void deleteAllBut(Disk shard, Collection<Long> numbers) throws IOException {
+        var named = Set.copyOf(numbers);
+        for (long number : numbersIn(shard))
+            if (!named.contains(number)) shard.directory(DIRECTORY).delete(name(number));
+    }
+}

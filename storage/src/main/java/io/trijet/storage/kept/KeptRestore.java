@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.kept;
+
+import io.trijet.environment.Disk;
+import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.index.QueueKey;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Writes the kept files of a backup into the directory of a shard that is being restored. Blocks.
+///
+/// The new cluster assigns the positions and queue offsets from the end of its log on, so no kept record may lie there.
+public final class KeptRestore {
+    private static final int PIECE_BYTES = 1 << 20;
+
+    private final Disk backup;
+    private final Disk target;
+    private final KeyReader keyReader;
+
+    /// A message of a kept file.
+    private record Message(QueueKey queue, long queueOffset, QueueEntry entry) {}
+
+    /// Both disks are directories of a shard; the backup's is only read.
+    public KeptRestore(Disk backup, Disk shard, KeyReader keyReader) throws IOException {
+        this.backup = backup;
+        this.target = shard.directory(KeptBackup.DIRECTORY);
+        this.keyReader = keyReader;
+    }
+
+    /// Replaces what the shard has by those of these files that its log `[start, end)` needs. Durable on return. A
+    /// `DamagedFileException` if one is missing or damaged.
+    public void write(List<Long> numbers, long start, long end) throws IOException {
+        for (var name : target.names()) target.delete(name);
+        for (long number : numbers) {
+            var source = backup.directory(KeptBackup.DIRECTORY);
+            var file = KeptBackup.file(source, number);
+            if (file.from() >= start) continue;
+            if (!KeptBackup.isSound(source, file)) throw new KeptBackup.DamagedFileException(file.name(), "is damaged");
+            if (file.to() <= end) copy(source, file.name());
+            else copyBelow(file, start);
+        }
+        target.forceNames();
+    }
+
+    private void copy(Disk source, String name) throws IOException {
+        try (var read = source.open(name);
+                var written = target.create(name, 0)) {
+            var piece = MemorySegment.ofArray(new byte[(int) Math.min(read.size(), PIECE_BYTES)]);
+            for (long at = 0; at < read.size(); at += piece.byteSize()) {
+                var bytes = piece.asSlice(0, Math.min(piece.byteSize(), read.size() - at));
+                read.read(at, bytes);
+                written.write(at, bytes);
+            }
+            written.force();
+        }
+    }
+
+    /// Backups of earlier versions may have a file that is newer than their log.
+    private void copyBelow(KeptFile file, long position) throws IOException {
+        var draft = new KeptDraft(target, file.from(), keyReader);
+        long record = -1;
+        for (var message : messagesBelow(file, position)) {
+            if (message.entry.record() != record) {
+                record = message.entry.record();
+                draft.record(record, file.record(record, ArchivedRecords.NONE));
+            }
+            draft.message(message.queue, message.queueOffset, message.entry);
+        }
+        file.rest();
+        while (draft.writeKeys()) {
+            // Until all are written.
+        }
+        try (var written = draft.end(position)) {
+            written.force();
+        }
+        if (record >= 0) target.rename(KeptDraft.NAME, file.name());
+    }
+
+    /// In the log's order.
+    private static List<Message> messagesBelow(KeptFile file, long position) throws IOException {
+        var messages = new ArrayList<Message>();
+        for (var extent : file.extents()) {
+            var entries = new ArrayList<QueueEntry>();
+            extent.read(extent.firstOffset(), (int) (extent.firstAtOrAbove(position) - extent.firstOffset()), entries);
+            for (int i = 0; i < entries.size(); i++)
+                messages.add(new Message(extent.queue(), extent.firstOffset() + i, entries.get(i)));
+        }
+        messages.sort(Comparator.comparingLong(message -> message.entry.position()));
+        return messages;
+    }
+}
