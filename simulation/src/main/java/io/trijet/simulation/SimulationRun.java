@@ -43,6 +43,7 @@ final class SimulationRun {
     private final SimulatedUpgrade upgrade;
     private final SimulatedVoterChanges voterChanges;
     private final SimulatedShardAddition addition;
+    private final SimulatedFifoTopic fifo;
     private final Demands demands;
     private final Convergence convergence;
     private final SimulatedLoad load;
@@ -58,6 +59,7 @@ final class SimulationRun {
         upgrade = new SimulatedUpgrade(cluster);
         voterChanges = new SimulatedVoterChanges(cluster);
         addition = new SimulatedShardAddition(cluster);
+        fifo = new SimulatedFifoTopic(cluster, this::violated);
         demands = new Demands(cluster);
         convergence = new Convergence(cluster);
         load = new SimulatedLoad(cluster, demands);
@@ -104,6 +106,7 @@ final class SimulationRun {
         upgrade.start();
         voterChanges.start();
         addition.start();
+        fifo.start();
         world.runFor(plan.faultNanos());
         faults.repair();
         recover();
@@ -154,6 +157,7 @@ final class SimulationRun {
 
     /// The load ends, and replicas become equal.
     private void settle() {
+        fifo.finish();
         load.finish(convergence::nothingIsPending);
         // Views are up to half a second old.
         world.runFor(RunPlan.SECOND);
