@@ -43,6 +43,7 @@ public final class StateChangeAttack implements FuzzTarget {
                         new StateChange.OffsetsCommitted(offsets),
                         new StateChange.OffsetsReset(offsets),
                         new StateChange.ResetTaken("g", queue),
+                        new StateChange.GroupStarted("g", "T", List.of(8, 0, 4)),
                         new StateChange.KeyValuePut("ns", "key", "value"),
                         new StateChange.KeyValueDeleted("ns", "key"),
                         new StateChange.QueuesLocked("g", "c", List.of(queue)),

@@ -8,6 +8,7 @@ import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.ArchivedFile;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,9 @@ public final class BrokerState {
     private final Catalog catalog;
     private final NestedMap<QueueKey, Long> offsets;
     private final NestedMap<QueueKey, Long> resets;
+    /// By group and topic: see `StateChange.GroupStarted`.
+    private final NestedMap<String, List<Integer>> starts;
+
     private final NestedMap<QueueKey, String> locks;
     private final Deliveries deliveries;
     private final NestedMap<String, String> keyValues;
@@ -39,6 +43,7 @@ public final class BrokerState {
                 NestedMap.empty(),
                 NestedMap.empty(),
                 NestedMap.empty(),
+                NestedMap.empty(),
                 Deliveries.NONE,
                 NestedMap.empty(),
                 ClusterSettings.FIRST,
@@ -49,6 +54,7 @@ public final class BrokerState {
             Catalog catalog,
             NestedMap<QueueKey, Long> offsets,
             NestedMap<QueueKey, Long> resets,
+            NestedMap<String, List<Integer>> starts,
             NestedMap<QueueKey, String> locks,
             Deliveries deliveries,
             NestedMap<String, String> keyValues,
@@ -57,6 +63,7 @@ public final class BrokerState {
         this.catalog = catalog;
         this.offsets = offsets;
         this.resets = resets;
+        this.starts = starts;
         this.locks = locks;
         this.deliveries = deliveries;
         this.keyValues = keyValues;
@@ -75,6 +82,8 @@ public final class BrokerState {
             case StateChange.OffsetsReset(var wanted) ->
                 withOffsets(put(offsets, wanted), put(resets, wanted)).with(deliveries.withoutQueues(wanted));
             case StateChange.ResetTaken(var group, var queue) -> withOffsets(offsets, resets.without(group, queue));
+            case StateChange.GroupStarted(var group, var topic, var queueCounts) ->
+                withStarts(starts.with(group, topic, queueCounts));
             case StateChange.Popped(var next, var popped) -> popped(next).with(deliveries.with(popped));
             case StateChange.InvisibleUntil(var popped) -> with(deliveries.with(popped));
             case StateChange.Acknowledged(var messages) -> with(deliveries.without(messages));
@@ -118,6 +127,16 @@ public final class BrokerState {
     /// A reset that the group's consumers have not been told of.
     public OptionalLong pendingReset(String group, QueueKey queue) {
         return optional(resets.get(group, queue));
+    }
+
+    /// How many queues the topic had on each shard when the group started to consume it here, if that was recorded.
+    public Optional<List<Integer>> queueCountsAtStart(String group, String topic) {
+        return Optional.ofNullable(starts.get(group, topic));
+    }
+
+    /// The number of groups and topics for which that was recorded.
+    public int startCount() {
+        return starts.size();
     }
 
     /// All offsets of a group, by queue.
@@ -205,6 +224,10 @@ public final class BrokerState {
         return resets;
     }
 
+    NestedMap<String, List<Integer>> starts() {
+        return starts;
+    }
+
     NestedMap<QueueKey, String> locks() {
         return locks;
     }
@@ -223,27 +246,27 @@ public final class BrokerState {
     }
 
     private BrokerState with(ClusterSettings newCluster) {
-        return new BrokerState(catalog, offsets, resets, locks, deliveries, keyValues, newCluster, archive);
+        return new BrokerState(catalog, offsets, resets, starts, locks, deliveries, keyValues, newCluster, archive);
     }
 
     private BrokerState with(ArchiveTable newArchive) {
-        return new BrokerState(catalog, offsets, resets, locks, deliveries, keyValues, cluster, newArchive);
+        return new BrokerState(catalog, offsets, resets, starts, locks, deliveries, keyValues, cluster, newArchive);
     }
 
     private BrokerState with(Catalog newCatalog) {
-        return new BrokerState(newCatalog, offsets, resets, locks, deliveries, keyValues, cluster, archive);
+        return new BrokerState(newCatalog, offsets, resets, starts, locks, deliveries, keyValues, cluster, archive);
     }
 
     private BrokerState with(NestedMap<String, String> newKeyValues) {
-        return new BrokerState(catalog, offsets, resets, locks, deliveries, newKeyValues, cluster, archive);
+        return new BrokerState(catalog, offsets, resets, starts, locks, deliveries, newKeyValues, cluster, archive);
     }
 
     private BrokerState withOffsets(NestedMap<QueueKey, Long> newOffsets, NestedMap<QueueKey, Long> newResets) {
-        return new BrokerState(catalog, newOffsets, newResets, locks, deliveries, keyValues, cluster, archive);
+        return new BrokerState(catalog, newOffsets, newResets, starts, locks, deliveries, keyValues, cluster, archive);
     }
 
     private BrokerState with(Deliveries newDeliveries) {
-        return new BrokerState(catalog, offsets, resets, locks, newDeliveries, keyValues, cluster, archive);
+        return new BrokerState(catalog, offsets, resets, starts, locks, newDeliveries, keyValues, cluster, archive);
     }
 
     /// The pop begins where a reset says, so nobody needs to be told of it.
@@ -253,8 +276,12 @@ public final class BrokerState {
         return withOffsets(put(offsets, next), left);
     }
 
+    private BrokerState withStarts(NestedMap<String, List<Integer>> newStarts) {
+        return new BrokerState(catalog, offsets, resets, newStarts, locks, deliveries, keyValues, cluster, archive);
+    }
+
     private BrokerState withLocks(NestedMap<QueueKey, String> newLocks) {
-        return new BrokerState(catalog, offsets, resets, newLocks, deliveries, keyValues, cluster, archive);
+        return new BrokerState(catalog, offsets, resets, starts, newLocks, deliveries, keyValues, cluster, archive);
     }
 
     /// What groups kept for the topics' queues goes with them.
@@ -268,6 +295,7 @@ public final class BrokerState {
                     state.catalog.withoutTopic(name),
                     state.offsets.withoutRange(first, end),
                     state.resets.withoutRange(first, end),
+                    state.starts.withoutRange(name, end.topic()),
                     state.locks.withoutRange(first, end),
                     state.deliveries.withoutRange(first, end),
                     keyValues,
@@ -282,6 +310,7 @@ public final class BrokerState {
                 catalog.withoutGroup(group),
                 cleanOffsets ? offsets.without(group) : offsets,
                 cleanOffsets ? resets.without(group) : resets,
+                cleanOffsets ? starts.without(group) : starts,
                 locks.without(group),
                 deliveries.withoutGroup(group),
                 keyValues,

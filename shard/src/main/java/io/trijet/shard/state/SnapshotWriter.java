@@ -107,6 +107,9 @@ public final class SnapshotWriter {
         each(catalog.access().users().iterator(), user -> change(new StateChange.UserPut(user)));
         each(catalog.access().acls().iterator(), acl -> change(new StateChange.AclPut(acl)));
         each(catalog.access().roles().iterator(), given -> change(new StateChange.RolesGiven(given)));
+        each(
+                state.starts().elements(),
+                start -> change(new StateChange.GroupStarted(start.name(), start.key(), start.value())));
         if (areSettingsTold(state)) add(catalog.settings());
         each(state.archived().values().iterator(), file -> change(new StateChange.FileArchived(file)));
         each(
@@ -146,6 +149,7 @@ public final class SnapshotWriter {
                 + access.users().size()
                 + access.acls().size()
                 + access.roles().size()
+                + state.startCount()
                 + (state.catalog().topicCount() == 0 ? 0 : 1)
                 + (state.catalog().groupCount() == 0 ? 0 : 1)
                 + (state.offsets().size() == 0 ? 0 : 1)

@@ -57,6 +57,14 @@ public sealed interface StateChange {
     /// The consumer was told of the reset of this queue.
     record ResetTaken(String group, QueueKey queue) implements StateChange {}
 
+    /// The group starts to consume the topic on this shard, at a time when the topic has `queueCounts` read queues on
+    /// the cluster's shards, by shard number. Every other queue was added later. From `FeatureLevel.OWNERSHIP` on.
+    record GroupStarted(String group, String topic, List<Integer> queueCounts) implements StateChange {
+        public GroupStarted {
+            queueCounts = List.copyOf(queueCounts);
+        }
+    }
+
     /// A pop: these messages were given to consumers, and the groups go on at these offsets.
     record Popped(List<GroupOffset> next, List<GroupDelivery> deliveries) implements StateChange {
         public Popped {

@@ -40,6 +40,7 @@ public final class StateChangeCodec {
     private static final int POPPED = 30;
     static final int INVISIBLE_UNTIL = 31;
     private static final int ACKNOWLEDGED = 32;
+    private static final int GROUP_STARTED = 33;
     private static final int SETTINGS_CHANGED = 40;
 
     /// A user whose former secret is valid, too: `USER_PUT` would lose that one.
@@ -67,6 +68,8 @@ public final class StateChangeCodec {
                 list(out.int8(OFFSETS_RESET), offsets, StateChangeCodec::offset);
             case StateChange.ResetTaken(var group, var queue) ->
                 queue(out.int8(RESET_TAKEN).text(group), queue);
+            case StateChange.GroupStarted(var group, var topic, var queueCounts) ->
+                list(out.int8(GROUP_STARTED).text(group).text(topic), queueCounts, StateWriter::int32);
             case StateChange.Popped(var next, var deliveries) -> {
                 list(out.int8(POPPED), next, StateChangeCodec::offset);
                 list(out, deliveries, StateChangeCodec::delivery);
@@ -132,6 +135,7 @@ public final class StateChangeCodec {
             case OFFSETS_COMMITTED -> new StateChange.OffsetsCommitted(list(in, StateChangeCodec::offset));
             case OFFSETS_RESET -> new StateChange.OffsetsReset(list(in, StateChangeCodec::offset));
             case RESET_TAKEN -> new StateChange.ResetTaken(in.text(), queue(in));
+            case GROUP_STARTED -> new StateChange.GroupStarted(in.text(), in.text(), list(in, StateReader::int32));
             case KEY_VALUE_PUT -> new StateChange.KeyValuePut(in.text(), in.text(), in.text());
             case KEY_VALUE_DELETED -> new StateChange.KeyValueDeleted(in.text(), in.text());
             case QUEUES_LOCKED -> new StateChange.QueuesLocked(in.text(), in.text(), list(in, StateChangeCodec::queue));

@@ -55,6 +55,7 @@ class BrokerStateTest {
                 new StateChange.OffsetsCommitted(List.of(new GroupOffset("g", QUEUE, Long.MAX_VALUE))),
                 new StateChange.OffsetsReset(List.of(new GroupOffset("g", QUEUE, 0))),
                 new StateChange.ResetTaken("g", QUEUE),
+                new StateChange.GroupStarted("g", "T", List.of(8, 0, 4)),
                 new StateChange.Popped(
                         List.of(new GroupOffset("g", QUEUE, 12)),
                         List.of(new GroupDelivery("g", QUEUE, new Delivery(7, 0b10111, 2, 1000, 61_000, "ü")))),
