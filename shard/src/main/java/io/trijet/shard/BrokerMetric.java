@@ -27,6 +27,7 @@ public enum BrokerMetric implements Metric {
     PULLS_TOO_MANY(Unit.COUNT, "Pulls refused because too many wait."),
     POPPED_INVISIBLE(
             Kind.GAUGE, Unit.COUNT, "Messages popped and not acknowledged, of the groups that this node leads."),
+    POP_SKIPPED(Unit.COUNT, "Messages that pops skipped because they did not match the filter."),
     POPPED_GONE(Unit.COUNT, "Messages that retention deleted before a consumer that popped them acknowledged them."),
     MESSAGES_SENT_BACK(Unit.COUNT, "Messages that consumers failed to process, stored for another try."),
     MESSAGES_DEAD(Unit.COUNT, "Messages that failed too often, stored as dead letters."),

@@ -11,6 +11,7 @@ import io.trijet.protocol.body.ConsumeFrom;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.QueueOffsets;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.name.Names;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /// resets.
 ///
 /// Owned by the shard's lane. "Not found" makes a client start by its own rule, perhaps at the end: it is said
-/// of a group that never consumed the queue, where that skips nothing (`StartOffsetRule`).
+/// of a group that never consumed the queue, where that skips nothing (`StartOffsetRule`, `GroupStarts`).
 public final class OffsetHandler implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetHandler.class);
     /// As a timestamp of request 222: the end of the queue.
@@ -63,15 +64,18 @@ public final class OffsetHandler implements Feature {
     private final String node;
     private final ConsumerOffsets offsets;
     private final SubscriptionGroups groups;
+    private final GroupStarts starts;
     private final ConsumeQueues queues;
     private final StoreTimes times;
     private final Replication replication;
 
-    public OffsetHandler(ShardContext context, Parts parts, ConsumerOffsets offsets, SubscriptionGroups groups) {
+    public OffsetHandler(
+            ShardContext context, Parts parts, ConsumerOffsets offsets, SubscriptionGroups groups, GroupStarts starts) {
         this.context = context;
         this.parts = parts;
         this.offsets = offsets;
         this.groups = groups;
+        this.starts = starts;
         node = context.config().self().name();
         queues = parts.queues;
         replication = parts.replication;
@@ -109,6 +113,11 @@ public final class OffsetHandler implements Feature {
     }
 
     private void query(ConsumerRequest.QueryConsumerOffset request, Exchange exchange) {
+        var askedBy = exchange.request().fields().get(GroupStarts.QUEUES_OF_SHARD);
+        if (askedBy != null) {
+            if (knowsEnds(exchange)) exchange.answer(starts.answer(request.group(), request.topic(), askedBy));
+            return;
+        }
         if (!exists(request.topic(), request.queueId(), exchange) || isForTheLeader(exchange)) return;
         var queue = new QueueKey(request.topic(), request.queueId());
         Supplier<OptionalLong> look = () -> offsets.committed(request.group(), queue);
@@ -127,6 +136,8 @@ public final class OffsetHandler implements Feature {
     }
 
     private void neverConsumed(ConsumerRequest.QueryConsumerOffset request, QueueKey queue, Exchange exchange) {
+        boolean mayStart = request.zeroIfNotFound() && !offsets.answersWithoutLeader();
+        if (mayStart && groups.find(request.group()) != null) starts.record(request.group(), request.topic());
         var members = parts.memberships.of(request.group());
         var start = StartOffsetRule.judge(
                 new StartOffsetRule.Range(queues.minOffset(queue), queues.maxOffset(queue), queues.isWhole(queue)),
@@ -137,14 +148,37 @@ public final class OffsetHandler implements Feature {
                         : members.first().from());
         switch (start) {
             case StartOffsetRule.At(long offset) -> exchange.answer(offset(offset));
-            case StartOffsetRule.ClientDecides() ->
-                exchange.refuse(
-                        ResponseCode.QUERY_NOT_FOUND, "group " + request.group() + " has never consumed " + queue);
+            case StartOffsetRule.ClientDecides() -> {
+                if (mayStart) startIfAdded(request.group(), queue, exchange);
+                else notFound(request.group(), queue, exchange);
+            }
             case StartOffsetRule.Unknown() ->
                 exchange.refuse(
                         ResponseCode.SYSTEM_ERROR,
                         "nobody leads who knows where group " + request.group() + " begins in " + queue);
         }
+    }
+
+    /// A client's own rule is for a new group. Nothing is skipped in a queue that is younger than the group, nor in
+    /// the group's retry topic.
+    private void startIfAdded(String group, QueueKey queue, Exchange exchange) {
+        if (queue.topic().equals(Names.retryTopic(group))) {
+            exchange.answer(offset(queues.minOffset(queue)));
+            return;
+        }
+        starts.findFirstAdded(group, queue.topic(), queue.queueId(), firstAdded -> {
+            if (firstAdded.isEmpty())
+                exchange.refuse(
+                        ResponseCode.SYSTEM_ERROR,
+                        "where group " + group + " starts in " + queue
+                                + " depends on a broker name that does not answer; ask again");
+            else if (queue.queueId() >= firstAdded.getAsInt()) exchange.answer(offset(queues.minOffset(queue)));
+            else notFound(group, queue, exchange);
+        });
+    }
+
+    private static void notFound(String group, QueueKey queue, Exchange exchange) {
+        exchange.refuse(ResponseCode.QUERY_NOT_FOUND, "group " + group + " has never consumed " + queue);
     }
 
     private void update(ConsumerRequest.UpdateConsumerOffset request, Exchange exchange) {

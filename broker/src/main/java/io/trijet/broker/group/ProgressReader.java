@@ -8,6 +8,7 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.log.StoreTimes;
+import io.trijet.shard.state.UnacknowledgedMessages;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
@@ -64,7 +65,7 @@ final class ProgressReader {
             var queue = new QueueKey(topic.name(), queueId);
             long consumed = consumed(group, queue);
             // Popped messages count as consumed once they are acknowledged.
-            var popped = sources.machine().state().deliveries(group, queue);
+            var popped = new UnacknowledgedMessages(sources.machine().state(), group, queue);
             // The index is asked without reading where nothing was consumed or the message has expired.
             long lastTimestamp = consumed > 0 ? times.at(queue, consumed - 1).orElse(0) : 0;
             table.put(
@@ -89,7 +90,8 @@ final class ProgressReader {
         var spans = new TreeMap<MessageQueue, ConsumeTimes.Span>();
         for (int queueId = 0; queueId < topic.writeQueues(); queueId++) {
             var queue = new QueueKey(topic.name(), queueId);
-            long consumed = sources.machine().state().deliveries(group, queue).oldestOffset(consumed(group, queue));
+            long consumed = new UnacknowledgedMessages(sources.machine().state(), group, queue)
+                    .oldestOffset(consumed(group, queue));
             long first = at(queue, queues.minOffset(queue));
             long next = at(queue, consumed);
             var span = new ConsumeTimes.Span(

@@ -9,6 +9,7 @@ import io.trijet.broker.group.ClientQueries;
 import io.trijet.broker.group.ConsumerOffsets;
 import io.trijet.broker.group.GroupAdministration;
 import io.trijet.broker.group.GroupProgress;
+import io.trijet.broker.group.GroupStarts;
 import io.trijet.broker.group.HeartbeatHandler;
 import io.trijet.broker.group.OffsetHandler;
 import io.trijet.broker.group.ProducerChecks;
@@ -45,8 +46,9 @@ final class ConsumerFeatures {
         var features = new ArrayList<Feature>();
         if (context.isFirst()) features.addAll(ofMembers(services, groups, deletions, peers));
         features.add(groupProgress(services, offsets));
-        features.add(offsetHandler(services, offsets, groups));
-        var pop = popParts(services);
+        var starts = groupStarts(services);
+        features.add(offsetHandler(services, offsets, groups, starts));
+        var pop = popParts(services, starts);
         var pops = new PopHandler(context, pop, groups);
         features.add(pullHandler(
                 services,
@@ -120,8 +122,18 @@ final class ConsumerFeatures {
                 offsets);
     }
 
+    private static GroupStarts groupStarts(ShardServices services) {
+        var context = services.context();
+        return new GroupStarts(
+                context,
+                services.state().machine(),
+                new ClusterTopics(context.config(), services.state().catalog()),
+                services.node().requests().router(),
+                services.node().cluster().level());
+    }
+
     private static OffsetHandler offsetHandler(
-            ShardServices services, ConsumerOffsets offsets, SubscriptionGroups groups) {
+            ShardServices services, ConsumerOffsets offsets, SubscriptionGroups groups, GroupStarts starts) {
         var state = services.state();
         var parts = new OffsetHandler.Parts(
                 services.replication(),
@@ -132,7 +144,7 @@ final class ConsumerFeatures {
                 services.node().clients().memberships(),
                 state.machine(),
                 state.changes());
-        return new OffsetHandler(services.context(), parts, offsets, groups);
+        return new OffsetHandler(services.context(), parts, offsets, groups, starts);
     }
 
     private static PullHandler pullHandler(ShardServices services, PullHandler.Consumers consumers) {
@@ -162,7 +174,7 @@ final class ConsumerFeatures {
         return new SendBackHandler(services.context(), sources, groups, sends);
     }
 
-    private static PopParts popParts(ShardServices services) {
+    private static PopParts popParts(ShardServices services, GroupStarts starts) {
         var storage = services.storage();
         var writing = services.writing();
         var node = services.node();
@@ -180,6 +192,8 @@ final class ConsumerFeatures {
                 node.cluster().access(),
                 node.cluster().level(),
                 node.requests().router(),
-                node.gauges());
+                node.gauges(),
+                node.clients().memberships(),
+                starts);
     }
 }

@@ -8,9 +8,11 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.ReceiptHandle;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.Delivery;
+import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
@@ -23,8 +25,13 @@ import org.jspecify.annotations.Nullable;
 /// Handles what consumers say of popped messages: done, or later.
 ///
 /// Owned by the shard's lane. A consumer is answered once it is safe, so that nothing acknowledged comes again. What
-/// one pass of the lane brings is one record.
+/// one pass of the lane brings is written together.
 public final class AckHandler implements Feature {
+    /// Messages in one batch of acknowledgements: as many as the largest pop can deliver.
+    static final int MAX_BATCH_MESSAGES = 10_000;
+    /// Acknowledgements in one record: with the longest names they fit a small one.
+    private static final int MAX_RECORD_MESSAGES = 1024;
+
     private static final String LOST = "leadership was lost while messages were acknowledged";
 
     private final ShardContext context;
@@ -55,6 +62,14 @@ public final class AckHandler implements Feature {
 
     /// Those with a spent handle are left out, as in RocketMQ: the answer is one for all.
     private void acknowledgeAll(Request.AcknowledgeBatch request, Exchange exchange) {
+        long count = 0;
+        for (var entry : request.batch().entries()) count += entry.messages().cardinality();
+        if (count > MAX_BATCH_MESSAGES) {
+            exchange.refuse(
+                    ResponseCode.INVALID_PARAMETER,
+                    "the batch acknowledges " + count + " messages, and may have " + MAX_BATCH_MESSAGES);
+            return;
+        }
         var messages = new ArrayList<GroupOffset>();
         for (var entry : request.batch().entries()) {
             var queue = new QueueKey(entry.topic(), entry.queueId());
@@ -77,7 +92,8 @@ public final class AckHandler implements Feature {
             return Response.refuse(ResponseCode.INVALID_PARAMETER, "extraInfo is no receipt handle");
         var delivery =
                 machine.state().deliveries(message.group(), message.queue()).of(message.queueOffset());
-        long next = machine.offset(message.group(), message.queue()).orElse(0);
+        long next = machine.offset(message.group(), RetryQueues.stored(message.group(), message.queue()))
+                .orElse(0);
         boolean isKnown =
                 delivery == null ? message.queueOffset() < next : delivery.poppedMillis() == poppedMillis.get();
         return isKnown
@@ -103,9 +119,16 @@ public final class AckHandler implements Feature {
         var exchanges = List.copyOf(waiting);
         done.clear();
         waiting.clear();
+        int from = 0;
+        // If these are rejected, so is the last record.
+        for (; messages.size() - from > MAX_RECORD_MESSAGES; from += MAX_RECORD_MESSAGES)
+            parts.machine()
+                    .propose(
+                            new StateChange.Acknowledged(messages.subList(from, from + MAX_RECORD_MESSAGES)),
+                            AppendListener.NOBODY);
         boolean isProposed = parts.machine()
                 .propose(
-                        new StateChange.Acknowledged(messages),
+                        new StateChange.Acknowledged(messages.subList(from, messages.size())),
                         outcome -> exchanges.forEach(
                                 exchange -> exchange.endStored(outcome, LOST, () -> exchange.answer(Response.ok()))));
         if (isProposed) messages.forEach(pops::ended);
@@ -145,7 +168,7 @@ public final class AckHandler implements Feature {
                         new StateChange.InvisibleUntil(
                                 List.of(new GroupDelivery(message.group(), message.queue(), after))),
                         outcome -> exchange.endStored(outcome, LOST, () -> exchange.answer(Response.ok(fields))));
-        if (isProposed) pops.changed(new PendingPop.Key(change.group(), change.topic()));
+        if (isProposed) pops.visibleAt(new PendingPop.Key(change.group(), change.topic()), due);
         else
             exchange.refuse(
                     ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());

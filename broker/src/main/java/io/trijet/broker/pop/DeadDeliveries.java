@@ -9,12 +9,15 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.state.Delivery;
+import io.trijet.shard.state.QueueDeliveries;
+import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +30,8 @@ import org.slf4j.LoggerFactory;
 /// those of a group that pulls now to its retries. Then their delivery ends.
 ///
 /// Owned by the shard's lane. The copy is stored the way a consumer sends a message back. If the leader dies between
-/// the two steps the next one stores it once more: a message may come twice, and is never missing.
+/// the two steps the next one stores it once more: a message may come twice, and is never missing. One turn of the lane
+/// copies one message. A message that finds no room here stays due, and a later pop or pull brings it again.
 final class DeadDeliveries {
     private static final Logger logger = LoggerFactory.getLogger(DeadDeliveries.class);
     /// As a delay level: to the dead letters at once.
@@ -35,12 +39,25 @@ final class DeadDeliveries {
     /// As a delay level: the broker chooses it.
     private static final int USUAL = 0;
 
+    /// Messages that wait to be copied.
+    private static final int MAX_QUEUED = 4096;
+    /// Copies that are not safe yet.
+    private static final int MAX_IN_FLIGHT = 16;
+    /// Deliveries of one queue that one pull looks at.
+    private static final int MAX_DUE = 16;
+
+    /// A message to copy, with the time in its receipt handle.
+    private record Copy(GroupOffset message, long poppedMillis, int delayLevel) {}
+
     private final ShardContext context;
     private final PopParts parts;
     private final SubscriptionGroups groups;
     private final Consumer<GroupOffset> whenEnded;
-    /// What is on its way.
+    /// What is queued or in flight.
     private final Set<GroupOffset> sentBack = new HashSet<>();
+
+    private final ArrayDeque<Copy> queued = new ArrayDeque<>();
+    private boolean isStepDue;
 
     DeadDeliveries(ShardContext context, PopParts parts, SubscriptionGroups groups, Consumer<GroupOffset> whenEnded) {
         this.context = context;
@@ -59,21 +76,62 @@ final class DeadDeliveries {
         sendBack(group, queue, delivery, NEVER_AGAIN);
     }
 
-    /// For consumers that pull: they get failed messages from the group's retry topic.
-    void retry(String group, QueueKey queue, Delivery delivery) {
-        sendBack(group, queue, delivery, isLast(group, delivery) ? NEVER_AGAIN : USUAL);
+    /// For consumers that pull the queue: they get failed messages from the group's retry topic. That includes those
+    /// which wait for a pop under an alias in the queue's topic.
+    void retryDue(String group, QueueKey queue) {
+        var all = parts.machine().state().deliveriesOf(group);
+        if (all.isEmpty()) return;
+        retryDue(group, queue, parts.machine().state().deliveries(group, queue));
+        all.subMap(RetryQueues.alias(queue.topic(), 0), new QueueKey(queue.topic(), Integer.MAX_VALUE))
+                .forEach((alias, given) -> retryDue(group, alias, given));
+    }
+
+    private void retryDue(String group, QueueKey queue, QueueDeliveries given) {
+        for (var delivery : given.due(parts.timers().clock().wallMillis(), MAX_DUE))
+            sendBack(group, queue, delivery, isLast(group, delivery) ? NEVER_AGAIN : USUAL);
     }
 
     private void sendBack(String group, QueueKey queue, Delivery delivery, int delayLevel) {
-        for (long at = delivery.firstOffset(); at < delivery.end(); at++)
-            if (delivery.contains(at)) sendBack(new GroupOffset(group, queue, at), delayLevel);
+        for (long at = delivery.firstOffset(); at < delivery.end() && queued.size() < MAX_QUEUED; at++) {
+            var message = new GroupOffset(group, queue, at);
+            if (delivery.contains(at) && sentBack.add(message))
+                queued.add(new Copy(message, delivery.poppedMillis(), delayLevel));
+        }
+        scheduleStep();
+    }
+
+    private void scheduleStep() {
+        if (isStepDue || queued.isEmpty() || sentBack.size() - queued.size() >= MAX_IN_FLIGHT) return;
+        isStepDue = true;
+        context.lane().yieldThen(this::step);
+    }
+
+    private void step() {
+        isStepDue = false;
+        var copy = queued.remove();
+        if (isStillDue(copy)) sendBack(copy.message, copy.delayLevel);
+        else sentBack.remove(copy.message);
+        scheduleStep();
+    }
+
+    /// While it was queued the message may have been acknowledged or given more time, or the leadership lost.
+    private boolean isStillDue(Copy copy) {
+        var message = copy.message;
+        var delivery = parts.machine()
+                .state()
+                .deliveries(message.group(), message.queue())
+                .of(message.queueOffset());
+        return parts.leadership().isHere()
+                && delivery != null
+                && delivery.poppedMillis() == copy.poppedMillis
+                && PopRules.isOver(delivery, parts.timers().clock().wallMillis());
     }
 
     private void sendBack(GroupOffset message, int delayLevel) {
-        if (!sentBack.add(message)) return;
-        var entry = find(message);
+        var stored = RetryQueues.stored(message.group(), message.queue());
+        var entry = find(stored, message.queueOffset());
         if (entry.isEmpty()) {
-            boolean isDeleted = message.queueOffset() < parts.queues().minOffset(message.queue());
+            boolean isDeleted = message.queueOffset() < parts.queues().minOffset(stored);
             if (isDeleted) end(message);
             else sentBack.remove(message); // It is not known to be safe yet: the next pop tries again.
             return;
@@ -91,7 +149,10 @@ final class DeadDeliveries {
                         fields,
                         context.config().own().broker(),
                         context.lane(),
-                        answer -> heard(message, answer));
+                        answer -> {
+                            heard(message, answer);
+                            scheduleStep();
+                        });
     }
 
     private void heard(GroupOffset message, Optional<Frame> answer) {
@@ -112,11 +173,11 @@ final class DeadDeliveries {
         whenEnded.accept(message);
     }
 
-    private Optional<QueueEntry> find(GroupOffset message) {
+    private Optional<QueueEntry> find(QueueKey queue, long queueOffset) {
         try {
-            return parts.queues().get(message.queue(), message.queueOffset());
+            return parts.queues().get(queue, queueOffset);
         } catch (IOException e) {
-            throw new UncheckedIOException("consume queue " + message.queue(), e);
+            throw new UncheckedIOException("consume queue " + queue, e);
         }
     }
 }

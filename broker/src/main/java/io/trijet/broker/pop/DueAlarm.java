@@ -17,6 +17,11 @@ final class DueAlarm {
         this.ring = ring;
     }
 
+    void cancel() {
+        if (timer != null) timer.cancel();
+        timer = null;
+    }
+
     void atNanos(long nanos) {
         if (timer != null && atNanos - nanos <= 0) return;
         if (timer != null) timer.cancel();

@@ -8,6 +8,7 @@ import io.trijet.shard.state.AccessTable;
 import java.util.Optional;
 
 /// One pop from its arrival to its answer. `access` are the users and policies by which its sender may ask.
+/// It waits for messages until `deadlineNanos`, and may search at least until `earliestEndNanos`.
 /// `onlyTells`: the consumer wants to know whether there is something to pop, and gets nothing yet.
 record PendingPop(
         Request.Pop request,
@@ -15,11 +16,27 @@ record PendingPop(
         Exchange exchange,
         AccessTable access,
         long deadlineNanos,
+        long earliestEndNanos,
         boolean onlyTells) {
+    private static final int FIXED_BYTES = 512;
+
     /// Pops of one group and topic compete for the same messages.
     record Key(String group, String topic) {}
 
     Key key() {
         return new Key(request.group(), request.topic());
+    }
+
+    /// When a search that has found nothing is given up. The group's next pop continues where it ended.
+    long searchDeadlineNanos() {
+        return deadlineNanos - earliestEndNanos > 0 ? deadlineNanos : earliestEndNanos;
+    }
+
+    /// Approximate memory use.
+    int roughBytes() {
+        int characters = request.group().length()
+                + request.topic().length()
+                + request.wanted().expression().length();
+        return FIXED_BYTES + 2 * characters + filter.map(SqlFilter::roughBytes).orElse(0);
     }
 }

@@ -31,7 +31,6 @@ final class PopBatch {
     private final List<GroupOffset> next = new ArrayList<>();
     private final List<PoppedMessage> messages = new ArrayList<>();
     private long bytes;
-    private boolean isCutShort;
 
     PopBatch(Request.Pop pop, Room room, long poppedMillis) {
         this.pop = pop;
@@ -56,13 +55,9 @@ final class PopBatch {
         return !hasRoom(1);
     }
 
-    /// Nothing matched so far, and there is more to look at.
-    void cutShort() {
-        isCutShort = true;
-    }
-
-    boolean isCutShort() {
-        return isCutShort;
+    /// When the messages become visible again.
+    long dueMillis() {
+        return poppedMillis + pop.invisibleMillis();
     }
 
     void add(PoppedMessage message) {
@@ -103,7 +98,7 @@ final class PopBatch {
                 pending,
                 first.attempt(),
                 poppedMillis,
-                poppedMillis + pop.invisibleMillis(),
+                dueMillis(),
                 pop.ordered() ? pop.attemptId() : "");
     }
 

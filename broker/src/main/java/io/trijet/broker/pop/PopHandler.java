@@ -2,11 +2,8 @@
 package io.trijet.broker.pop;
 
 import io.trijet.broker.feature.Feature;
-import io.trijet.broker.filter.SqlFilter;
 import io.trijet.broker.group.SubscriptionGroups;
-import io.trijet.broker.pull.WaitingPulls;
-import io.trijet.broker.pull.WaitingPulls.Waiting;
-import io.trijet.environment.Connection;
+import io.trijet.broker.pop.PopSearch.Outcome;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -21,18 +18,14 @@ import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.index.QueueKey;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Handles pops: gives each consumer messages that no other one of its group has, or lets it wait for some. Whoever
@@ -42,11 +35,10 @@ import org.jspecify.annotations.Nullable;
 /// that is safe. Those who wait are served in the order in which they came, when messages arrive and when the time of
 /// popped ones is over.
 public final class PopHandler implements Feature {
-    /// What is due and could not be given out is looked at again after this time.
-    private static final long SHORTEST_PAUSE_MILLIS = 20;
-
-    private static final int WAITING_BYTES = 512;
-    private static final int MOST_AT_ONCE = 100;
+    /// A search may take this long even if the pop does not want to wait for messages.
+    private static final long MIN_SEARCH_NANOS = Duration.ofMillis(250).toNanos();
+    /// Start offsets in one record: with the longest names they fit a small one.
+    private static final int MAX_STARTS = 1024;
 
     private final PopParts parts;
     private final ShardContext context;
@@ -54,15 +46,9 @@ public final class PopHandler implements Feature {
     private final AccessControl access;
     private final StateMachine machine;
     private final DeadDeliveries dead;
+    private final PopOffsets offsets;
     private final PopSource source;
-    private final DueAlarm alarm;
-    private final WaitingPulls<PendingPop.Key, PendingPop> waiting;
-    private final Map<String, Set<PendingPop.Key>> waitingAt = new HashMap<>();
-    private final Set<Connection> watched = new HashSet<>();
-    /// Those to be looked at again: who waited before the mark.
-    private final SequencedMap<PendingPop.Key, Long> woken = new LinkedHashMap<>();
-
-    private boolean isLookDue;
+    private final WaitingPops waiting;
 
     public PopHandler(ShardContext context, PopParts parts, SubscriptionGroups groups) {
         this.context = context;
@@ -71,21 +57,17 @@ public final class PopHandler implements Feature {
         access = parts.access();
         machine = parts.machine();
         dead = new DeadDeliveries(context, parts, groups, this::ended);
-        source = new PopSource(context, parts, dead);
-        alarm = new DueAlarm(context, this::lookAtDue);
-        var limits = context.config().limits();
-        waiting = new WaitingPulls<>(new WaitingPulls.Limits(
-                limits.count(Limit.MAX_WAITING_PULLS),
-                limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION),
-                limits.get(Limit.MAX_WAITING_PULL_BYTES)));
+        offsets = new PopOffsets(parts);
+        waiting = new WaitingPops(context, parts, new Resumption());
+        source = new PopSource(context, parts, offsets, dead, waiting);
     }
 
     @Override
     public void install(RequestHandlers handlers) {
         handlers.on(Request.Pop.class, (pop, exchange) -> pop(pop, exchange, false));
         handlers.on(Request.Notification.class, (wait, exchange) -> pop(popOf(wait), exchange, true));
-        parts.arrivals().listen(this::arrived);
-        parts.arrivals().onFetched(queue -> wakeAt(queue.topic()));
+        parts.arrivals().listen((queue, _, _) -> waiting.arrived(queue));
+        parts.arrivals().onFetched(waiting::arrived);
     }
 
     @Override
@@ -106,11 +88,7 @@ public final class PopHandler implements Feature {
 
     /// Whoever waits here asks the leader.
     private void sendOn() {
-        for (var key : waiting.places())
-            for (var each : waiting.takeAt(key, waiting.mark(), Integer.MAX_VALUE))
-                each.pull().exchange().askAgain();
-        waitingAt.clear();
-        woken.clear();
+        for (var pop : waiting.takeAll()) pop.exchange().askAgain();
     }
 
     private static Request.Pop popOf(Request.Notification wait) {
@@ -148,6 +126,7 @@ public final class PopHandler implements Feature {
                         exchange,
                         access.table(),
                         deadline(request, exchange),
+                        context.clock().nanos() + MIN_SEARCH_NANOS,
                         onlyTells));
         }
     }
@@ -159,28 +138,41 @@ public final class PopHandler implements Feature {
                 + Math.min(most, Duration.ofMillis(wished).toNanos());
     }
 
-    /// True if it got messages, or an answer of another kind, or will be served again; false if it waits.
+    /// Begins a search. True if the pop got an answer, or will get one without waiting for messages.
     private boolean serve(PendingPop pop) {
+        var search = source.search(pop);
+        // The first step of an SQL filter is as expensive as any other, and many pops can arrive in one pass.
+        if (pop.filter().isEmpty() || !waiting.hasSearches()) return step(search, false);
+        pause(search);
+        return false;
+    }
+
+    private boolean step(PopSearch search, boolean isStale) {
+        var pop = search.pop();
         var refusal = refusal(pop);
         if (refusal != null) {
             pop.exchange().answer(refusal);
             return true;
         }
-        var beginnings = source.beginnings(pop.request());
-        if (!beginnings.isEmpty()) {
-            begin(pop, beginnings);
-            return true;
-        }
         long begunNanos = context.clock().nanos();
-        long now = parts.timers().clock().wallMillis();
-        if (pop.onlyTells()) return tell(pop, now);
-        var aboveLimit = aboveLimit(pop.request().group());
-        var batch = source.take(pop, aboveLimit.isEmpty(), now);
-        if (batch.count() > 0) give(pop, batch, begunNanos);
-        else if (aboveLimit.isPresent()) pop.exchange().refuse(ResponseCode.SYSTEM_BUSY, aboveLimit.get());
-        else if (batch.isCutShort()) context.lane().yieldThen(() -> serve(pop));
-        else return await(pop);
-        return true;
+        var aboveLimit = pop.onlyTells()
+                ? Optional.<String>empty()
+                : aboveLimit(pop.request().group());
+        var outcome =
+                source.step(search, aboveLimit.isEmpty(), parts.timers().clock().wallMillis());
+        switch (outcome) {
+            case Outcome.Found(var batch) -> give(pop, batch, begunNanos);
+            case Outcome.Available() -> answer(pop, true, false);
+            case Outcome.Unstarted() -> start(pop);
+            case Outcome.NotLeading() -> refuseAsFollower(pop.exchange());
+            case Outcome.Unfinished() -> pause(search);
+            case Outcome.Exhausted() -> {
+                if (aboveLimit.isPresent()) pop.exchange().refuse(ResponseCode.SYSTEM_BUSY, aboveLimit.get());
+                else await(pop, isStale);
+            }
+        }
+        return !(outcome instanceof Outcome.Unfinished || outcome instanceof Outcome.Exhausted)
+                || (aboveLimit.isPresent() && pop.exchange().isAnswered());
     }
 
     private void give(PendingPop pop, PopBatch batch, long begunNanos) {
@@ -195,13 +187,7 @@ public final class PopHandler implements Feature {
         context.meter().add(BrokerMetric.MESSAGES_OUT, batch.count());
         context.meter().add(BrokerMetric.MESSAGE_BYTES_OUT, batch.bytes());
         propose(batch.change(), pop.exchange(), () -> pop.exchange().answer(batch.answer(source.left(request))));
-        changed(pop.key());
-    }
-
-    private boolean tell(PendingPop question, long nowMillis) {
-        if (!source.hasAny(question.request(), nowMillis)) return await(question);
-        answer(question, true, false);
-        return true;
+        waiting.visibleAt(pop.key(), batch.dueMillis());
     }
 
     private static void answer(PendingPop question, boolean hasMessage, boolean isFull) {
@@ -212,12 +198,36 @@ public final class PopHandler implements Feature {
         question.exchange().answer(Response.ok(fields));
     }
 
-    /// The topic may have got queues while the pop waited.
-    private void begin(PendingPop pop, List<StateChange.GroupOffset> beginnings) {
-        var queues = beginnings.stream().map(StateChange.GroupOffset::queue).toList();
-        var fault = machine.fault(pop.request().group(), queues);
-        if (fault.isPresent()) pop.exchange().refuse(ResponseCode.SYSTEM_BUSY, fault.get());
-        else propose(new StateChange.OffsetsCommitted(beginnings), pop.exchange(), () -> serve(pop));
+    /// Gives the group its start offsets. They become safe before it pops, or a new leader might start it further on.
+    private void start(PendingPop pop) {
+        offsets.findStarts(pop.request(), starts -> {
+            if (starts.isPresent()) start(pop, starts.get());
+            else
+                pop.exchange()
+                        .refuse(
+                                ResponseCode.SYSTEM_BUSY,
+                                "where group " + pop.request().group() + " starts in topic "
+                                        + pop.request().topic()
+                                        + " depends on a broker name that does not answer; try again");
+        });
+    }
+
+    private void start(PendingPop pop, List<GroupOffset> starts) {
+        var fault = machine.fault(
+                pop.request().group(), starts.stream().map(GroupOffset::queue).toList());
+        if (fault.isPresent()) {
+            pop.exchange().refuse(ResponseCode.SYSTEM_BUSY, fault.get());
+            return;
+        }
+        int from = 0;
+        // If these are rejected, so is the last record.
+        for (; starts.size() - from > MAX_STARTS; from += MAX_STARTS)
+            machine.propose(
+                    new StateChange.OffsetsCommitted(starts.subList(from, from + MAX_STARTS)), AppendListener.NOBODY);
+        propose(
+                new StateChange.OffsetsCommitted(starts.subList(from, starts.size())),
+                pop.exchange(),
+                () -> serve(pop));
     }
 
     private @Nullable Response refusal(PendingPop pop) {
@@ -237,9 +247,10 @@ public final class PopHandler implements Feature {
 
     /// Why the group gets no new message. It still gets those again whose time is over: their consumers may be dead.
     private Optional<String> aboveLimit(String group) {
+        int most = context.config().limits().count(Limit.MAX_INVISIBLE_PER_GROUP);
+        if (machine.state().invisibleCount() < most) return Optional.empty();
         long given = 0;
         for (var each : machine.state().deliveriesOf(group).values()) given += each.messageCount();
-        int most = context.config().limits().count(Limit.MAX_INVISIBLE_PER_GROUP);
         return given < most
                 ? Optional.empty()
                 : Optional.of("group " + group + " has " + given + " messages that it did not acknowledge:"
@@ -249,30 +260,31 @@ public final class PopHandler implements Feature {
     private void propose(StateChange change, Exchange exchange, Runnable whenStored) {
         AppendListener waiter =
                 outcome -> exchange.endStored(outcome, "leadership was lost while messages were popped", whenStored);
-        boolean isProposed = machine.propose(change, waiter);
-        if (!isProposed)
-            exchange.refuse(
-                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());
+        if (!machine.propose(change, waiter)) refuseAsFollower(exchange);
     }
 
-    /// Always false: it found nothing.
-    private boolean await(PendingPop pop) {
-        var connection = pop.exchange().connection();
-        if (pop.deadlineNanos() - context.clock().nanos() <= 0) {
-            nothing(pop);
-        } else if (waiting.park(new Waiting<>(pop.key(), connection, pop.deadlineNanos(), bytesOf(pop), pop))) {
-            waitingAt
-                    .computeIfAbsent(pop.request().topic(), _ -> new HashSet<>())
-                    .add(pop.key());
-            if (watched.add(connection)) connection.onClosed(context.lane(), () -> forget(connection));
-            alarm.atNanos(pop.deadlineNanos());
-            changed(pop.key());
-        } else {
-            context.meter().add(BrokerMetric.PULLS_TOO_MANY, 1);
-            if (pop.onlyTells()) answer(pop, false, true);
-            else pop.exchange().refuse(ResponseCode.POLLING_FULL, "too many consumers wait here: max-waiting-pulls");
-        }
-        return false;
+    private void refuseAsFollower(Exchange exchange) {
+        exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());
+    }
+
+    private void pause(PopSearch search) {
+        if (search.pop().searchDeadlineNanos() - context.clock().nanos() <= 0) {
+            nothing(search.pop());
+            waiting.wakeWaiting(search.pop().key());
+        } else if (!waiting.pause(search)) tooMany(search.pop());
+    }
+
+    /// The search has found nothing. A stale one may have missed messages, so the pop that waits longest looks again.
+    private void await(PendingPop pop, boolean isStale) {
+        if (pop.deadlineNanos() - context.clock().nanos() <= 0) nothing(pop);
+        else if (!waiting.await(pop)) tooMany(pop);
+        if (isStale) waiting.wakeWaiting(pop.key());
+    }
+
+    private void tooMany(PendingPop pop) {
+        context.meter().add(BrokerMetric.PULLS_TOO_MANY, 1);
+        if (pop.onlyTells()) answer(pop, false, true);
+        else pop.exchange().refuse(ResponseCode.POLLING_FULL, "too many consumers wait here: max-waiting-pulls");
     }
 
     private void nothing(PendingPop pop) {
@@ -281,97 +293,39 @@ public final class PopHandler implements Feature {
         else pop.exchange().refuse(ResponseCode.POLLING_TIMEOUT, "no message yet");
     }
 
-    private void forget(Connection connection) {
-        watched.remove(connection);
-        waiting.takeOf(connection);
-    }
-
-    /// Called once for each message: gathers, and looks at the end of the pass.
-    private void arrived(QueueKey queue, long queueOffset, int tagHash) {
-        wakeAt(queue.topic());
-    }
-
-    private void wakeAt(String topic) {
-        var keys = waitingAt.get(topic);
-        if (keys != null) keys.forEach(this::wake);
-    }
-
-    /// What the group popped of the topic, or until when, has changed.
-    void changed(PendingPop.Key key) {
-        if (!waiting.anyAt(key)) return;
-        long now = parts.timers().clock().wallMillis();
-        source.nextDueMillis(key)
-                .ifPresent(due -> alarm.atNanos(context.clock().nanos()
-                        + Duration.ofMillis(Math.max(SHORTEST_PAUSE_MILLIS, due - now))
-                                .toNanos()));
+    /// Messages that the group popped of the topic become visible again at this time.
+    void visibleAt(PendingPop.Key key, long dueMillis) {
+        waiting.visibleAt(key, dueMillis);
     }
 
     /// A consumer pulls this queue and has got all of it. What its group popped there and did not finish in time comes
     /// to it like any failed message: nobody may be left who pops.
     public void pulled(String group, QueueKey queue) {
-        if (!parts.leadership().isHere()) return;
-        var given = machine.state().deliveries(group, queue);
-        if (given.isEmpty()) return;
-        for (var delivery : given.due(parts.timers().clock().wallMillis(), MOST_AT_ONCE))
-            dead.retry(group, queue, delivery);
+        if (parts.leadership().isHere()) dead.retryDue(group, queue);
     }
 
     /// A message is acknowledged or given up: an ordered consumer may wait for the rest of the queue.
-    void ended(StateChange.GroupOffset message) {
+    void ended(GroupOffset message) {
         var left = machine.state().deliveries(message.group(), message.queue());
-        if (left.isEmpty())
-            wake(new PendingPop.Key(message.group(), message.queue().topic()));
+        if (left.isEmpty() || RetryQueues.isAlias(message.queue()))
+            waiting.wake(new PendingPop.Key(message.group(), message.queue().topic()));
     }
 
-    private void wake(PendingPop.Key key) {
-        if (!waiting.anyAt(key)) return;
-        woken.put(key, waiting.mark());
-        if (isLookDue) return;
-        isLookDue = true;
-        context.lane().defer(this::lookAtWoken);
-    }
-
-    /// One after the other, until one finds nothing: those behind it would find nothing either, unless they ask for
-    /// another queue.
-    private void lookAtWoken() {
-        int left = MOST_AT_ONCE;
-        while (left > 0 && !woken.isEmpty()) {
-            var next = woken.firstEntry();
-            var waiter = waiting.takeAt(next.getKey(), next.getValue(), 1);
-            left--;
-            boolean mayGoOn = !waiter.isEmpty() && (serve(waiter.getFirst().pull()) || isForOneQueue(waiter));
-            if (!mayGoOn) woken.pollFirstEntry();
+    /// Continues with the pops that have waited.
+    private final class Resumption implements WaitingPops.Server {
+        @Override
+        public boolean serve(PendingPop pop) {
+            return PopHandler.this.serve(pop);
         }
-        isLookDue = !woken.isEmpty();
-        if (isLookDue) context.lane().yieldThen(this::lookAtWoken);
-    }
 
-    private static boolean isForOneQueue(List<Waiting<PendingPop.Key, PendingPop>> waiter) {
-        return waiter.getFirst().pull().request().queueId() >= 0;
-    }
-
-    /// Time has passed: somebody has waited long enough, or popped messages are visible again.
-    private void lookAtDue() {
-        for (var waiter : waiting.takeDue(context.clock().nanos(), MOST_AT_ONCE)) nothing(waiter.pull());
-        waiting.nextDeadlineNanos().ifPresent(alarm::atNanos);
-        long now = parts.timers().clock().wallMillis();
-        for (var keys : waitingAt.values()) keys.removeIf(key -> !waiting.anyAt(key));
-        waitingAt.values().removeIf(Set::isEmpty);
-        for (var key : waiting.places()) {
-            var due = source.nextDueMillis(key);
-            if (due.isEmpty()) continue;
-            if (due.getAsLong() <= now) wake(key);
-            changed(key);
+        @Override
+        public void resume(PopSearch search, boolean isStale) {
+            if (step(search, isStale)) waiting.wakeWaiting(search.pop().key());
         }
-    }
 
-    private static int bytesOf(PendingPop pop) {
-        var request = pop.request();
-        int characters = request.group().length()
-                + request.topic().length()
-                + request.wanted().expression().length();
-        return WAITING_BYTES
-                + 2 * characters
-                + pop.filter().map(SqlFilter::roughBytes).orElse(0);
+        @Override
+        public void expire(PendingPop pop) {
+            nothing(pop);
+        }
     }
 }

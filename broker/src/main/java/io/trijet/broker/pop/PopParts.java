@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
+import io.trijet.broker.group.GroupStarts;
 import io.trijet.broker.view.SummedGauges;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.append.PendingAppends;
+import io.trijet.shard.client.SharedMemberships;
 import io.trijet.shard.index.MessageArrivals;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.message.MessageWriter;
@@ -31,4 +33,6 @@ public record PopParts(
         AccessControl access,
         FeatureLevel level,
         RequestRouter router,
-        SummedGauges gauges) {}
+        SummedGauges gauges,
+        SharedMemberships memberships,
+        GroupStarts starts) {}

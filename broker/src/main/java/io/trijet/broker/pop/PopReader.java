@@ -2,9 +2,6 @@
 package io.trijet.broker.pop;
 
 import io.trijet.environment.Meter;
-import io.trijet.protocol.body.Subscription;
-import io.trijet.protocol.message.MessageCodec;
-import io.trijet.protocol.message.PropertyNames;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.state.Delivery;
 import io.trijet.storage.Log;
@@ -13,68 +10,49 @@ import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
+import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.List;
-import java.util.Optional;
 
-/// Reads messages for pops. Owned by the shard's lane.
+/// Reads the messages of a queue for pops, within a step's budget. Owned by the shard's lane.
 ///
-/// A message that is damaged is left where it is until the log has repaired it: what comes after it in its queue
-/// waits too, or it would never be popped.
+/// Reading stops at a message that is damaged or still in the archive. The messages behind it wait too, or it would
+/// never be popped.
 final class PopReader {
+    /// Chooses and receives messages, in the order of their offsets.
+    interface Visitor {
+        /// Whether the message is to be read.
+        boolean wants(long queueOffset, QueueEntry entry);
+
+        /// False ends the reading before this message.
+        boolean hasRoom(QueueEntry entry);
+
+        /// The bytes are valid during the call.
+        void accept(long queueOffset, MemorySegment message);
+    }
+
     private final ConsumeQueues queues;
     private final Log log;
     private final Meter meter;
-    private final int maxScanned;
 
-    PopReader(ConsumeQueues queues, Log log, Meter meter, int maxScanned) {
+    PopReader(ConsumeQueues queues, Log log, Meter meter) {
         this.queues = queues;
         this.log = log;
         this.meter = meter;
-        this.maxScanned = maxScanned;
     }
 
-    /// Adds messages that nobody popped yet, from the offset on, and says where the next pop goes on. Looks at a
-    /// bounded number.
-    long addNew(PendingPop pop, QueueKey queue, long from, PopBatch batch) {
-        long end = Math.min(queues.maxOffset(queue), from + maxScanned);
-        long at = from;
-        while (at < end && !batch.isFull()) {
-            var entries = entries(queue, at, (int) Math.min(end - at, Delivery.MOST));
-            // Damaged, see above.
-            if (entries.isEmpty()) return at;
-            for (var entry : entries) {
-                if (!pop.request().wanted().matches(entry.tagHash())) {
-                    at++;
-                    continue;
-                }
-                if (!batch.hasRoom(entry.size())) return at;
-                var bytes = read(entry);
-                if (bytes.isEmpty()) return at;
-                if (matches(pop, bytes.get())) batch.add(new PoppedMessage(queue, at, 1, bytes.get()));
-                at++;
-            }
+    /// Visits the messages in `[from, end)` and returns the offset of the first that was not visited. The first one is
+    /// visited even if the budget is spent.
+    long read(QueueKey queue, long from, long end, StepBudget budget, Visitor visitor) {
+        var scan = new Scan(from, budget, visitor);
+        while (scan.at < end && scan.mayGoOn()) {
+            var entries = entries(queue, scan.at, (int) Math.min(end - scan.at, Delivery.MOST));
+            // Damaged, or a new leader does not know yet that the messages are safe.
+            if (entries.isEmpty() || !scan.visitAll(entries)) break;
         }
-        return at;
-    }
-
-    /// Adds a message once more. False if it does not fit, or cannot be read now.
-    boolean addAgain(QueueKey queue, long queueOffset, int attempt, PopBatch batch) {
-        var bytes = entry(queue, queueOffset)
-                .filter(entry -> batch.hasRoom(entry.size()))
-                .flatMap(this::read);
-        if (bytes.isEmpty()) return false;
-        MessageCodec.addReconsumeTimes(bytes.get(), 0, attempt - 1);
-        batch.add(new PoppedMessage(queue, queueOffset, attempt, bytes.get()));
-        return true;
-    }
-
-    /// Empty as long as a new leader does not know whether the message is safe: only then it is in the queue.
-    private Optional<QueueEntry> entry(QueueKey queue, long queueOffset) {
-        return entries(queue, queueOffset, 1).stream().findFirst();
+        return scan.at;
     }
 
     private List<QueueEntry> entries(QueueKey queue, long from, int count) {
@@ -85,25 +63,90 @@ final class PopReader {
         }
     }
 
-    /// A copy of the message; empty if it is damaged.
-    private Optional<MemorySegment> read(QueueEntry entry) {
-        try (var view = log.read(entry.record(), entry.position(), entry.size())) {
-            return Optional.of(MemorySegment.ofArray(view.bytes().toArray(ValueLayout.JAVA_BYTE)));
-        } catch (ArchivedRecordException _) {
-            // It is being fetched, or the log tells why it cannot be.
-            return Optional.empty();
-        } catch (CorruptRecordException _) {
-            meter.add(BrokerMetric.DAMAGED_READS, 1); // The log has reported where.
-            return Optional.empty();
-        }
-    }
+    /// One call of `read`. Its methods return false if the reading ends before the last of their entries.
+    private final class Scan {
+        private final long from;
+        private final StepBudget budget;
+        private final Visitor visitor;
+        private long at;
 
-    /// Tags are compared whole: the index has only their hashes, and not every client looks again.
-    private static boolean matches(PendingPop pop, MemorySegment message) {
-        var wanted = pop.request().wanted();
-        if (pop.filter().isPresent()) return pop.filter().get().matches(MessageCodec.properties(message, 0));
-        if (wanted.expression().equals(Subscription.ALL)) return true;
-        var tag = MessageCodec.properties(message, 0).get(PropertyNames.TAGS);
-        return tag.isPresent() && wanted.tags().contains(tag.get());
+        Scan(long from, StepBudget budget, Visitor visitor) {
+            this.from = from;
+            this.budget = budget;
+            this.visitor = visitor;
+            at = from;
+        }
+
+        boolean mayGoOn() {
+            return at == from || !budget.isSpent();
+        }
+
+        boolean visitAll(List<QueueEntry> entries) {
+            for (int first = 0; first < entries.size(); ) {
+                int end = first + 1;
+                while (end < entries.size()
+                        && entries.get(end).record() == entries.get(first).record()) end++;
+                if (!visitRecord(entries.subList(first, end))) return false;
+                first = end;
+            }
+            return true;
+        }
+
+        /// The messages of a batch share a record, which is verified once, and only if one of them is wanted.
+        private boolean visitRecord(List<QueueEntry> entries) {
+            for (int i = 0; i < entries.size(); i++) {
+                if (!mayGoOn()) return false;
+                var entry = entries.get(i);
+                if (visitor.wants(at, entry))
+                    return visitor.hasRoom(entry) && readRecord(entries.subList(i, entries.size()));
+                pass();
+            }
+            return true;
+        }
+
+        private boolean readRecord(List<QueueEntry> entries) {
+            var first = entries.getFirst();
+            int length = (int) (entries.getLast().position() + entries.getLast().size() - first.position());
+            try (var view = log.read(first.record(), first.position(), length)) {
+                boolean isComplete = visitMessages(entries, view.bytes());
+                budget.spendBytes(verifiedBytes(entries));
+                return isComplete;
+            } catch (ArchivedRecordException _) {
+                return false; // It is being fetched, or the log reports why it cannot be.
+            } catch (CorruptRecordException _) {
+                meter.add(BrokerMetric.DAMAGED_READS, 1); // The log has reported where.
+                return false;
+            }
+        }
+
+        private boolean visitMessages(List<QueueEntry> entries, MemorySegment bytes) {
+            for (var entry : entries) {
+                if (!mayGoOn()) return false;
+                if (visitor.wants(at, entry)) {
+                    if (!visitor.hasRoom(entry)) return false;
+                    visitor.accept(
+                            at,
+                            bytes.asSlice(entry.position() - entries.getFirst().position(), entry.size()));
+                }
+                pass();
+            }
+            return true;
+        }
+
+        private void pass() {
+            budget.spendItems(1);
+            at++;
+        }
+
+        /// A read verifies the whole record, however little of a batch it returns.
+        private long verifiedBytes(List<QueueEntry> entries) {
+            var first = entries.getFirst();
+            boolean isBatch = entries.size() > 1 || first.position() - first.record() > RecordLayout.HEADER_BYTES;
+            if (!isBatch) return first.size();
+            try (var header = log.peek(first.record(), RecordLayout.HEADER_BYTES)) {
+                boolean isReadable = header.bytes().byteSize() >= RecordLayout.HEADER_BYTES;
+                return isReadable ? RecordLayout.length(header.bytes(), 0) : StepBudget.BYTES;
+            }
+        }
     }
 }

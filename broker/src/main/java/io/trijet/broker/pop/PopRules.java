@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class PopRules {
     /// For so long a popped message may stay invisible.
     static final long MOST_INVISIBLE_MILLIS = Duration.ofHours(12).toMillis();
+    /// An ordered pop's attempt id is stored with each of its deliveries. Clients send a UUID.
+    static final int MAX_ATTEMPT_ID_CHARACTERS = 128;
     /// Leaders that are more apart in time do not go by the same clock: one had not heard yet what the others' show.
     private static final long APART_MILLIS = Duration.ofMinutes(1).toMillis();
 
@@ -62,6 +64,11 @@ final class PopRules {
                             + topic.readQueues());
         if (pop.invisibleMillis() < 1 || pop.invisibleMillis() > MOST_INVISIBLE_MILLIS)
             return new Admission.Refused(ResponseCode.INVALID_PARAMETER, invisibleTimeFault(pop.invisibleMillis()));
+        if (pop.attemptId().length() > MAX_ATTEMPT_ID_CHARACTERS)
+            return new Admission.Refused(
+                    ResponseCode.INVALID_PARAMETER,
+                    "the attempt id has " + pop.attemptId().length() + " characters, and may have "
+                            + MAX_ATTEMPT_ID_CHARACTERS);
         return null;
     }
 
@@ -101,9 +108,8 @@ final class PopRules {
     /// A queue belongs to one ordered consumer until all that it popped is acknowledged or its time is over.
     static Turn turn(QueueDeliveries given, String attemptId, long nowMillis) {
         if (given.isEmpty()) return Turn.NEW;
-        boolean isSameAttempt = !attemptId.isEmpty()
-                && given.all().stream().allMatch(each -> each.attemptId().equals(attemptId));
-        boolean isOver = given.all().stream().allMatch(each -> isOver(each, nowMillis));
-        return isSameAttempt || isOver ? Turn.AGAIN : Turn.BLOCKED;
+        for (var held : given.dueBetween(nowMillis, latestDueMillis(nowMillis)))
+            if (attemptId.isEmpty() || !held.attemptId().equals(attemptId)) return Turn.BLOCKED;
+        return Turn.AGAIN;
     }
 }

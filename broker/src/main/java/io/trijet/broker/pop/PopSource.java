@@ -1,181 +1,161 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
+import io.trijet.broker.pop.PopSearch.Outcome;
 import io.trijet.protocol.Request;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
-import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.config.Limit;
-import io.trijet.shard.state.Delivery;
-import io.trijet.shard.state.StateChange;
-import io.trijet.shard.state.StateChange.GroupOffset;
+import io.trijet.shard.state.RetryQueues;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.OptionalLong;
 
-/// Finds the messages that a pop gets: first those whose consumers let their time pass, then new ones.
+/// Runs the steps of a pop's search. In each queue it takes first the messages whose invisible time is over, then new
+/// ones.
 ///
-/// Owned by the shard's lane. Each pop begins with another queue, so that none is left behind.
+/// Owned by the shard's lane. Each pop begins with another queue, so that none is left behind. A step that finds
+/// messages ends the search, so no batch outlives its step; what a step has skipped is in the group's offsets.
 final class PopSource {
-    /// Deliveries of one queue that one pop looks at.
-    private static final int MOST_DUE = 64;
-
     private final ShardContext context;
     private final PopParts parts;
     private final StateMachine machine;
     private final ConsumeQueues queues;
+    private final PopOffsets offsets;
     private final PopReader reader;
-    private final DeadDeliveries dead;
+    private final Redeliveries redeliveries;
+    private final RetryIntake retries;
     private final PopBatch.Room room;
     private int turn;
 
-    PopSource(ShardContext context, PopParts parts, DeadDeliveries dead) {
+    PopSource(ShardContext context, PopParts parts, PopOffsets offsets, DeadDeliveries dead, WaitingPops waiting) {
         this.context = context;
         this.parts = parts;
-        this.dead = dead;
+        this.offsets = offsets;
         machine = parts.machine();
         queues = parts.queues();
+        reader = new PopReader(queues, parts.log(), context.meter());
+        redeliveries = new Redeliveries(context, parts, reader, dead);
+        retries = new RetryIntake(parts, offsets, reader, waiting::wake);
         var limits = context.config().limits();
-        reader = new PopReader(queues, parts.log(), context.meter(), limits.count(Limit.MAX_PULL_SCANNED));
         room = new PopBatch.Room(limits.count(Limit.MAX_PULL_MESSAGES), limits.count(Limit.MAX_PULL_BYTES));
     }
 
-    /// Where a group begins that has no progress in some of the queues: to be safe before it pops, or a new leader
-    /// might let it begin further on.
-    List<GroupOffset> beginnings(Request.Pop pop) {
-        var beginnings = new ArrayList<GroupOffset>();
-        for (var queue : queuesOf(pop)) {
-            if (next(pop.group(), queue).isPresent()) continue;
-            boolean isFromEnd = pop.fromEnd() && !queues.isWhole(queue);
-            long begin = isFromEnd ? queues.maxOffset(queue) : queues.minOffset(queue);
-            beginnings.add(new GroupOffset(pop.group(), queue, begin));
-        }
-        return beginnings;
+    PopSearch search(PendingPop pop) {
+        return new PopSearch(pop, turn++);
     }
 
-    /// Without `mayTakeNew` only messages that were popped before.
-    PopBatch take(PendingPop pop, boolean mayTakeNew, long nowMillis) {
+    /// Without `mayTakeNew` it finds only messages that were popped before.
+    Outcome step(PopSearch search, boolean mayTakeNew, long nowMillis) {
+        var pop = search.pop();
         var request = pop.request();
-        int most = Math.clamp(request.maxMessages(), 1, room.messages());
-        var batch = new PopBatch(request, new PopBatch.Room(most, room.bytes()), nowMillis);
-        var list = queuesOf(request);
-        int first = list.isEmpty() ? 0 : Math.floorMod(turn++, list.size());
-        for (int i = 0; i < list.size() && !batch.isFull(); i++) {
-            var queue = list.get((first + i) % list.size());
-            boolean isFree = !request.ordered()
-                    || machine.state().deliveries(request.group(), queue).isEmpty();
-            if (request.ordered()) takeAgainInOrder(request, queue, batch, nowMillis);
-            else takeAgain(request, queue, batch, nowMillis);
-            if (isFree && mayTakeNew) takeNew(pop, queue, batch);
+        var answer = new PopBatch.Room(Math.clamp(request.maxMessages(), 1, room.messages()), room.bytes());
+        var step = new Step(pop, new PopBatch(request, answer, nowMillis), new StepBudget(answer), nowMillis);
+        int own = ownQueueCount(request);
+        int count = own + retries.queueCount(request);
+        // A queue is visited once in a step: the state does not know yet what the batch has.
+        for (int visits = 0; visits < count && !search.isExhausted(count) && step.mayGoOn(); visits++) {
+            int index = search.nextQueue(count);
+            var queue = index < own ? ownQueue(request, index) : RetryQueues.alias(request.topic(), index - own);
+            step.budget.spendItems(1);
+            if (index < own && offsets.next(request.group(), queue).isEmpty())
+                return step.foundOr(new Outcome.Unstarted());
+            if (pop.onlyTells() && hasAny(step, queue)) return new Outcome.Available();
+            var visit = pop.onlyTells() ? Visit.IDLE : visit(step, queue, mayTakeNew);
+            if (visit == Visit.REJECTED) return new Outcome.NotLeading();
+            search.visited(visit == Visit.HAS_MORE);
         }
-        return batch;
+        return step.foundOr(search.isExhausted(count) ? new Outcome.Exhausted() : new Outcome.Unfinished());
     }
 
-    /// Whether a pop would find something, unless its filter leaves it out.
-    boolean hasAny(Request.Pop pop, long nowMillis) {
-        for (var queue : queuesOf(pop)) {
-            var given = machine.state().deliveries(pop.group(), queue);
-            boolean hasNew = queues.maxOffset(queue) > next(pop.group(), queue).orElse(0);
-            boolean isAny = pop.ordered()
-                    ? switch (PopRules.turn(given, pop.attemptId(), nowMillis)) {
-                        case NEW -> hasNew;
-                        case BLOCKED -> false;
-                        case AGAIN -> true;
-                    }
-                    : hasNew || PopRules.isAnyOver(given, nowMillis);
-            if (isAny) return true;
+    /// What the visits of one step share.
+    record Step(PendingPop pop, PopBatch batch, StepBudget budget, long nowMillis) {
+        boolean mayGoOn() {
+            return !batch.isFull() && !budget.isSpent();
         }
-        return false;
+
+        private Outcome foundOr(Outcome other) {
+            return batch.count() > 0 ? new Outcome.Found(batch) : other;
+        }
     }
 
-    /// When the next popped message of the group and topic becomes visible.
-    OptionalLong nextDueMillis(PendingPop.Key key) {
-        return machine.state().deliveriesOf(key.group()).entrySet().stream()
-                .filter(each -> each.getKey().topic().equals(key.topic()))
-                .flatMapToLong(each -> each.getValue().nextDueMillis().stream())
-                .min();
+    /// How the visit of a queue ended.
+    enum Visit {
+        /// It has nothing more that can be looked at now.
+        IDLE,
+        /// The visit made progress, and messages are left.
+        HAS_MORE,
+        /// The progress could not be recorded, because this node does not lead any more.
+        REJECTED;
+
+        static Visit of(boolean isRecorded, boolean hasMore) {
+            if (!isRecorded) return REJECTED;
+            return hasMore ? HAS_MORE : IDLE;
+        }
     }
 
-    /// Messages of these queues that the group has not popped yet.
+    private Visit visit(Step step, QueueKey queue, boolean mayTakeNew) {
+        var request = step.pop.request();
+        if (RetryQueues.isAlias(queue)) {
+            var intake = mayTakeNew ? retries.takeIn(step, queue) : Visit.IDLE;
+            redeliveries.take(step, queue);
+            return intake;
+        }
+        boolean isFree = !request.ordered()
+                || machine.state().deliveries(request.group(), queue).isEmpty();
+        redeliveries.take(step, queue);
+        return isFree && mayTakeNew && !step.batch.isFull() ? takeNew(step, queue) : Visit.IDLE;
+    }
+
+    private Visit takeNew(Step step, QueueKey queue) {
+        var group = step.pop.request().group();
+        long known = offsets.next(group, queue).orElseThrow();
+        // Retention may have passed the group.
+        long from = Math.max(known, queues.minOffset(queue));
+        long end = queues.maxOffset(queue);
+        int before = step.batch.count();
+        long next = reader.read(queue, from, end, step.budget, new MatchingMessages(step, queue));
+        int taken = step.batch.count() - before;
+        if (next - from > taken) context.meter().add(BrokerMetric.POP_SKIPPED, next - from - taken);
+        if (taken > 0) step.batch.next(queue, next);
+        else if (next > known) return Visit.of(offsets.skipTo(group, queue, next), next < end);
+        return Visit.IDLE;
+    }
+
+    private boolean hasAny(Step step, QueueKey queue) {
+        var pop = step.pop.request();
+        var given = machine.state().deliveries(pop.group(), queue);
+        boolean hasNew = RetryQueues.isAlias(queue)
+                ? retries.hasWork(step, queue)
+                : queues.maxOffset(queue) > offsets.next(pop.group(), queue).orElse(0);
+        if (!pop.ordered()) return hasNew || PopRules.isAnyOver(given, step.nowMillis);
+        return switch (PopRules.turn(given, pop.attemptId(), step.nowMillis)) {
+            case NEW -> hasNew;
+            case BLOCKED -> false;
+            case AGAIN -> true;
+        };
+    }
+
+    /// Messages that the group has not popped yet: a hint for clients, counted in as many queues as a step visits.
     long left(Request.Pop pop) {
         long left = 0;
-        for (var queue : queuesOf(pop))
+        int count = Math.min(ownQueueCount(pop), StepBudget.ITEMS);
+        for (int index = 0; index < count; index++) {
+            var queue = ownQueue(pop, index);
             left += Math.max(
-                    0, queues.maxOffset(queue) - next(pop.group(), queue).orElse(0));
+                    0,
+                    queues.maxOffset(queue) - offsets.next(pop.group(), queue).orElse(0));
+        }
         return left;
     }
 
-    private List<QueueKey> queuesOf(Request.Pop pop) {
-        if (pop.queueId() >= 0) return List.of(new QueueKey(pop.topic(), pop.queueId()));
+    private int ownQueueCount(Request.Pop pop) {
+        if (pop.queueId() >= 0) return 1;
         var topic = parts.topics().find(pop.topic());
-        var all = new ArrayList<QueueKey>();
-        for (int queueId = 0; topic != null && queueId < topic.readQueues(); queueId++)
-            all.add(new QueueKey(pop.topic(), queueId));
-        return all;
+        return topic == null ? 0 : topic.readQueues();
     }
 
-    private OptionalLong next(String group, QueueKey queue) {
-        var reset = machine.state().pendingReset(group, queue);
-        return reset.isPresent() ? reset : machine.offset(group, queue);
-    }
-
-    private void takeNew(PendingPop pop, QueueKey queue, PopBatch batch) {
-        if (batch.isFull()) return;
-        var group = pop.request().group();
-        long known = next(group, queue).orElseThrow();
-        int before = batch.count();
-        // Retention may have passed the group.
-        long next = reader.addNew(pop, queue, Math.max(known, queues.minOffset(queue)), batch);
-        if (batch.count() > before) batch.next(queue, next);
-        else if (next > known) {
-            machine.commitOffset(group, queue, next);
-            if (next < queues.maxOffset(queue)) batch.cutShort();
-        }
-    }
-
-    private void takeAgain(Request.Pop pop, QueueKey queue, PopBatch batch, long nowMillis) {
-        var given = machine.state().deliveries(pop.group(), queue);
-        var due = given.due(nowMillis, MOST_DUE);
-        if (due.isEmpty()) due = given.dueAfter(PopRules.latestDueMillis(nowMillis), MOST_DUE);
-        for (var delivery : due) {
-            if (batch.isFull()) return;
-            takeAgain(pop, queue, delivery, delivery.attempt() + 1, batch);
-        }
-    }
-
-    /// False if a message of the delivery is left for a later pop.
-    private boolean takeAgain(Request.Pop pop, QueueKey queue, Delivery delivery, int attempt, PopBatch batch) {
-        boolean isOver = attempt > delivery.attempt();
-        if (isOver && dead.isLast(pop.group(), delivery)) {
-            dead.bury(pop.group(), queue, delivery);
-            return true;
-        }
-        var gone = new ArrayList<GroupOffset>();
-        boolean isWhole = true;
-        for (long at = delivery.firstOffset(); at < delivery.end() && !batch.isFull(); at++) {
-            if (!delivery.contains(at)) continue;
-            // Retention deleted it.
-            if (at < queues.minOffset(queue)) gone.add(new GroupOffset(pop.group(), queue, at));
-            else isWhole &= reader.addAgain(queue, at, attempt, batch);
-            if (!isWhole && pop.ordered()) break;
-        }
-        if (!gone.isEmpty()) {
-            context.meter().add(BrokerMetric.POPPED_GONE, gone.size());
-            machine.propose(new StateChange.Acknowledged(gone), AppendListener.NOBODY);
-        }
-        return isWhole && !batch.isFull();
-    }
-
-    /// Ends at the first message that cannot be given now: no later one may overtake it.
-    private void takeAgainInOrder(Request.Pop pop, QueueKey queue, PopBatch batch, long nowMillis) {
-        var given = machine.state().deliveries(pop.group(), queue);
-        if (PopRules.turn(given, pop.attemptId(), nowMillis) != PopRules.Turn.AGAIN) return;
-        for (var delivery : given.all()) {
-            int attempt = Math.max(1, delivery.attempt() + (PopRules.isOver(delivery, nowMillis) ? 1 : 0));
-            if (!takeAgain(pop, queue, delivery, attempt, batch)) return;
-        }
+    private static QueueKey ownQueue(Request.Pop pop, int index) {
+        return new QueueKey(pop.topic(), pop.queueId() >= 0 ? pop.queueId() : index);
     }
 }

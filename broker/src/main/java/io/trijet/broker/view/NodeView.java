@@ -7,6 +7,7 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationView;
 import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.state.UnacknowledgedMessages;
 import io.trijet.storage.CorruptRange;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
@@ -117,7 +118,7 @@ public record NodeView(
                 state.offsetsOf(group).forEach((queue, next) -> {
                     var range = ends.get(queue);
                     long waiting = range == null ? 0 : Math.max(0, range.maxOffset() - next);
-                    var popped = state.deliveries(group, queue);
+                    var popped = new UnacknowledgedMessages(state, group, queue);
                     long inFlight = popped.messageCount();
                     visitor.accept(new Lag(group, queue, popped.oldestOffset(next), waiting + inFlight, inFlight));
                 });

@@ -475,6 +475,9 @@ final class PopTest {
         var retries = ConsumerWorld.pull("g", "%RETRY%g", 0, 0, 4, 0, "*", 1);
         var failed = world.ask(world.leader(), consumer, RequestCode.PULL_MESSAGE, retries);
         assertThat(bodies(failed)).containsExactly("not done");
+        var commit = Fields.of("consumerGroup", "g", "topic", "%RETRY%g");
+        var consumed = Fields.builder().addAll(commit).add("queueId", 0).add("commitOffset", 1);
+        world.ask(world.leader(), consumer, RequestCode.UPDATE_CONSUMER_OFFSET, consumed.build());
         assertThat(pop().code()).isEqualTo(ResponseCode.POLLING_TIMEOUT);
     }
 

@@ -5,12 +5,11 @@ import io.trijet.api.answer.ChangeAnswers.LetterCopy;
 import io.trijet.api.answer.MessagePage;
 import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.api.answer.MessagePage.ListedMessage;
-import io.trijet.protocol.Fields;
+import io.trijet.broker.retry.Redrive;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageId;
-import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.protocol.name.Names;
@@ -28,7 +27,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// made from, so the log itself tells what was sent again, also after a crash: whoever asks says how often that
 /// was, and is refused if it was more often meanwhile. So a request that comes twice sends once.
 final class DeadLetters {
-    /// Copies that this node sent and that the index may not show yet.
+    /// Safe copies that this node sent and that the index may not show yet.
     private static final int MAX_REMEMBERED = 1000;
 
     private final ClusterQueries cluster;
@@ -89,7 +88,8 @@ final class DeadLetters {
                         "it was sent again " + before + " times, not " + times,
                         "look at the dead letters again before you send it once more");
             var copy = send(consumer, id, letter);
-            sent.put(id, before + 1);
+            // A copy that is not safe may be lost with its leader: it counts once the log shows it.
+            if (copy.isSafe()) sent.put(id, before + 1);
             return copy;
         } finally {
             sending.unlock();
@@ -110,23 +110,11 @@ final class DeadLetters {
 
     private LetterCopy send(String consumer, String id, StoredMessage letter) {
         var topic = Names.retryTopic(consumer);
-        var fields = Fields.builder()
-                .add("producerGroup", Names.OPERATOR_PRODUCER)
-                .add("topic", topic)
-                .add("defaultTopic", Names.TEMPLATE_TOPIC)
-                .add("defaultTopicQueueNums", "1")
-                .add("queueId", "-1")
-                .add("sysFlag", Integer.toString(letter.sysFlag()))
-                .add("bornTimestamp", Long.toString(letter.bornTimestamp()))
-                .add("flag", Integer.toString(letter.flag()))
-                .add("properties", properties(id, letter).encodedText())
-                .add("reconsumeTimes", "0")
-                .build();
         var shard = cluster.shardName(ClusterQueries.shardOf(letter.physicalOffset()));
         var answer = cluster.send(
                         shard,
                         RequestCode.SEND_MESSAGE,
-                        fields,
+                        Redrive.fields(consumer, id, letter),
                         letter.body(),
                         letter.bornHost().toAddress())
                 .orElseThrow(() -> new Problem(
@@ -148,18 +136,5 @@ final class DeadLetters {
                 true;
             default -> false;
         };
-    }
-
-    /// Those of the dead letter. It is none any more, and does not wait.
-    private static MessageProperties properties(String id, StoredMessage letter) {
-        return letter.properties()
-                .edit()
-                .remove(PropertyNames.DEAD_LETTER_ORIGIN_TOPIC)
-                .remove(PropertyNames.DEAD_LETTER_ORIGIN_MESSAGE_ID)
-                .remove(PropertyNames.DELAY_LEVEL)
-                .remove(PropertyNames.RECONSUME_TIME)
-                .remove(PropertyNames.MAX_RECONSUME_TIMES)
-                .set(PropertyNames.SENT_AGAIN_FROM, id)
-                .build();
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Bit i of `pending` stands for the message at `firstOffset + i`, so one delivery covers up to 64 neighbouring
 /// messages; the first is always pending. `poppedMillis` is in the receipt handles of these messages: a handle
-/// with another time is spent. `attempt` counts from 1; 0 stands for messages that were given back untried.
+/// with another time is spent. `attempt` counts from 1; 0 stands for messages that no consumer has tried.
 /// `attemptId` names the request of an ordered consumer, which gets the same messages if it asks with it again;
 /// else it is empty.
 public record Delivery(
@@ -20,6 +20,11 @@ public record Delivery(
         if (firstOffset < 0 || (pending & 1) == 0 || attempt < 0)
             throw new IllegalArgumentException(
                     "no delivery: offset " + firstOffset + ", pending " + pending + ", attempt " + attempt);
+    }
+
+    /// Messages that no consumer has had yet, and that are visible by any clock.
+    public static Delivery untried(long firstOffset, long pending) {
+        return new Delivery(firstOffset, pending, 0, 0, 0, "");
     }
 
     public int count() {

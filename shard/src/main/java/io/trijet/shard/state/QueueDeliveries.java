@@ -85,6 +85,12 @@ public final class QueueDeliveries {
         return first(byDue.tailMap(new Due(millis, Long.MAX_VALUE)), most);
     }
 
+    /// Those that become visible later than `afterMillis` and not later than `untilMillis`, the earliest first.
+    public Collection<Delivery> dueBetween(long afterMillis, long untilMillis) {
+        return byDue.subMap(new Due(afterMillis, Long.MAX_VALUE), new Due(untilMillis, Long.MAX_VALUE))
+                .values();
+    }
+
     private static List<Delivery> first(PersistentMap<Due, Delivery> map, int most) {
         return map.values().stream().limit(most).toList();
     }

@@ -88,7 +88,8 @@ public final class MessageCommand {
                     Optional<String> id)
             throws Failure, InterruptedException {
         var wanted = wanted(context, group, id);
-        for (var letter : wanted) {
+        // The oldest first: an ordered group receives them in this order.
+        for (var letter : wanted.reversed()) {
             var body = Map.of(CONSUMER, group, "id", letter.message().id(), "sentAgain", sentAgain(letter));
             try (var node = node(context)) {
                 node.post("/v1/console/send-again", body, PATIENCE);

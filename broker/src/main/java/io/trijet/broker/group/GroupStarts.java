@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.group;
+
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.config.Limit;
+import io.trijet.shard.route.RequestRouter;
+import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateMachine;
+import io.trijet.shard.topic.ClusterTopics;
+import io.trijet.storage.index.QueueKey;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Tells a queue that was added after a consumer group started from one that the group has only not reached yet. A new
+/// group may skip the history of a queue; in a queue that was added later it must not skip anything.
+///
+/// Owned by the shard's lane. When a group first asks a shard where to start in a topic, the shard records how many
+/// queues the topic has on every shard. The earliest record counts, whichever shard has it. A group that has offsets
+/// without such a record started before every queue in which it has none.
+public final class GroupStarts {
+    /// A field of `QUERY_CONSUMER_OFFSET` with a shard's number. That shard asks how many queues it had at the group's
+    /// start.
+    static final String QUEUES_OF_SHARD = "trijetQueuesOfShard";
+
+    private static final int NONE_ADDED = Integer.MAX_VALUE;
+
+    private final ShardContext context;
+    private final StateMachine machine;
+    private final ClusterTopics topics;
+    private final RequestRouter router;
+    private final FeatureLevel level;
+
+    public GroupStarts(
+            ShardContext context,
+            StateMachine machine,
+            ClusterTopics topics,
+            RequestRouter router,
+            FeatureLevel level) {
+        this.context = context;
+        this.machine = machine;
+        this.topics = topics;
+        this.router = router;
+        this.level = level;
+    }
+
+    /// False until an upgrade is finished: nothing is recorded, and no queue is known as added.
+    public boolean isEnabled() {
+        return level.current() >= FeatureLevel.OWNERSHIP;
+    }
+
+    /// Records the group's start, unless this shard knows the group in the topic already. Call it before the group gets
+    /// its first offset. A start that is not recorded can only make the group receive more.
+    public void record(String group, String topic) {
+        boolean hasRoom =
+                machine.state().startCount() < context.config().limits().count(Limit.MAX_CONSUMER_OFFSETS);
+        if (!isEnabled()
+                || !hasRoom
+                || queueCountAtStart(group, topic, context.number()).isPresent()) return;
+        var onEach = topics.onEach(topic);
+        var counts = context.config().shards().stream()
+                .map(onEach::get)
+                .map(config -> config == null ? 0 : config.readQueues())
+                .toList();
+        machine.propose(new StateChange.GroupStarted(group, topic, counts), AppendListener.NOBODY);
+    }
+
+    /// Whether the group has an offset in any queue of the topic on this shard.
+    public boolean hasOffsets(String group, String topic) {
+        var fromTopicOn = machine.state().offsetsOf(group).tailMap(new QueueKey(topic, 0));
+        return !fromTopicOn.isEmpty() && fromTopicOn.firstKey().topic().equals(topic);
+    }
+
+    /// Finds the id of the first of this shard's queues that was added after the group started; all higher ones were,
+    /// too. Reports empty if a shard that may know the group did not answer. Other shards are asked only while the
+    /// result is above `lowestId`, the lowest queue id that the caller cares about.
+    public void findFirstAdded(String group, String topic, int lowestId, Consumer<OptionalInt> whenKnown) {
+        if (!isEnabled()) {
+            whenKnown.accept(OptionalInt.of(NONE_ADDED));
+            return;
+        }
+        var onEach = topics.onEach(topic);
+        var names = context.config().shards();
+        var others = new ArrayDeque<Integer>();
+        for (int shard = 0; shard < names.size(); shard++) {
+            boolean servesTopic = onEach.containsKey(names.get(shard))
+                    && !context.config().added().isComing(shard);
+            if (servesTopic && shard != context.number()) others.add(shard);
+        }
+        int known = queueCountAtStart(group, topic, context.number()).orElse(NONE_ADDED);
+        askNext(new Inquiry(group, topic, lowestId, others, whenKnown), known);
+    }
+
+    private record Inquiry(
+            String group, String topic, int lowestId, Queue<Integer> shards, Consumer<OptionalInt> whenKnown) {}
+
+    private void askNext(Inquiry inquiry, int firstAdded) {
+        var shard = inquiry.shards.poll();
+        if (shard == null || firstAdded <= inquiry.lowestId) {
+            inquiry.whenKnown.accept(OptionalInt.of(firstAdded));
+            return;
+        }
+        var fields = Fields.builder()
+                .add("consumerGroup", inquiry.group)
+                .add("topic", inquiry.topic)
+                .add("queueId", 0)
+                .add(QUEUES_OF_SHARD, context.number())
+                .build();
+        var self = context.config().own().broker();
+        router.ask(shard, RequestCode.QUERY_CONSUMER_OFFSET, fields, self, context.lane(), answer -> {
+            var count = countIn(answer);
+            if (count.isPresent()) askNext(inquiry, Math.min(firstAdded, count.getAsInt()));
+            else inquiry.whenKnown.accept(OptionalInt.empty());
+        });
+    }
+
+    private static OptionalInt countIn(Optional<Frame> answer) {
+        if (answer.isEmpty() || answer.get().code() != ResponseCode.SUCCESS) return OptionalInt.empty();
+        return number(answer.get().fields().get("queueCount"));
+    }
+
+    /// The answer to the shard whose number is `askedBy`.
+    Response answer(String group, String topic, String askedBy) {
+        var shard = number(askedBy);
+        if (shard.isEmpty()) return Response.refuse(ResponseCode.INVALID_PARAMETER, QUEUES_OF_SHARD + " is no number");
+        int count = queueCountAtStart(group, topic, shard.getAsInt()).orElse(NONE_ADDED);
+        return Response.ok(Fields.builder().add("queueCount", count).build());
+    }
+
+    private static OptionalInt number(@Nullable String text) {
+        try {
+            int number = text == null ? -1 : Integer.parseInt(text);
+            return number < 0 ? OptionalInt.empty() : OptionalInt.of(number);
+        } catch (NumberFormatException _) {
+            return OptionalInt.empty();
+        }
+    }
+
+    /// How many queues the topic had on `shard` when the group started here; empty if it has not started here.
+    private OptionalInt queueCountAtStart(String group, String topic, int shard) {
+        var counts = machine.state().queueCountsAtStart(group, topic);
+        if (counts.isPresent())
+            return OptionalInt.of(shard < counts.get().size() ? counts.get().get(shard) : 0);
+        return hasOffsets(group, topic) ? OptionalInt.of(0) : OptionalInt.empty();
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.pop;
+
+import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.index.QueueKey;
+import java.lang.foreign.MemorySegment;
+
+/// Adds the new messages of one queue that match a pop's subscription to its batch, and charges the step for the
+/// filter's work.
+record MatchingMessages(PopSource.Step step, QueueKey queue) implements PopReader.Visitor {
+    @Override
+    public boolean wants(long queueOffset, QueueEntry entry) {
+        return step.pop().request().wanted().matches(entry.tagHash());
+    }
+
+    @Override
+    public boolean hasRoom(QueueEntry entry) {
+        return step.batch().hasRoom(entry.size());
+    }
+
+    @Override
+    public void accept(long queueOffset, MemorySegment message) {
+        if (matches(message)) step.batch().add(PoppedMessage.copyOf(queue, queueOffset, 1, message));
+    }
+
+    /// Tags are compared whole: the index has only their hashes, and not every client looks again.
+    private boolean matches(MemorySegment message) {
+        var wanted = step.pop().request().wanted();
+        var filter = step.pop().filter();
+        if (filter.isEmpty() && wanted.expression().equals(Subscription.ALL)) return true;
+        var properties = MessageCodec.properties(message, 0);
+        if (filter.isPresent()) {
+            // A long expression takes its time also on a message without properties.
+            step.budget()
+                    .spendBytes(
+                            filter.get().readBytes(properties) + filter.get().roughBytes());
+            return filter.get().matches(properties);
+        }
+        step.budget().spendBytes(wanted.expression().length());
+        var tag = properties.get(PropertyNames.TAGS);
+        return tag.isPresent() && wanted.tags().contains(tag.get());
+    }
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.pop;
+
+import io.trijet.broker.group.GroupStarts;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.name.Names;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateChange.GroupOffset;
+import io.trijet.shard.state.StateMachine;
+import io.trijet.storage.index.ConsumeQueues;
+import io.trijet.storage.index.QueueKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/// The offsets of popping groups: where they start in a queue, and where they continue. Owned by the shard's lane.
+final class PopOffsets {
+    private final PopParts parts;
+    private final StateMachine machine;
+    private final ConsumeQueues queues;
+    private final GroupStarts starts;
+
+    PopOffsets(PopParts parts) {
+        this.parts = parts;
+        machine = parts.machine();
+        queues = parts.queues();
+        starts = parts.starts();
+    }
+
+    /// The offset of the group's next new message; empty if it has not started in the queue.
+    OptionalLong next(String group, QueueKey queue) {
+        var reset = machine.state().pendingReset(group, queue);
+        return reset.isPresent() ? reset : machine.offset(group, queue);
+    }
+
+    /// Moves the group past messages that it does not want. False if this node does not lead.
+    boolean skipTo(String group, QueueKey queue, long next) {
+        if (machine.state().pendingReset(group, queue).isEmpty()) return machine.commitOffset(group, queue, next);
+        // Commits are rejected while a reset is pending. A pop ends the reset, also one that delivers nothing.
+        var skipped = new StateChange.Popped(List.of(new GroupOffset(group, queue, next)), List.of());
+        return machine.propose(skipped, AppendListener.NOBODY);
+    }
+
+    /// Finds where the group starts in the pop's queues in which it has no offset. Reports empty if that depends on a
+    /// shard that does not answer.
+    ///
+    /// It starts at the oldest message, unless the pop asks for the end, retention has deleted messages of the
+    /// queue, and the queue is older than the group.
+    void findStarts(Request.Pop pop, Consumer<Optional<List<GroupOffset>>> whenKnown) {
+        starts.record(pop.group(), pop.topic());
+        var lowest =
+                unstarted(pop).stream().filter(queue -> maySkip(pop, queue)).findFirst();
+        // Without records of starts: a pop starts in all queues at once, so one that is missing came later.
+        boolean areAllAdded = !starts.isEnabled() && starts.hasOffsets(pop.group(), pop.topic());
+        if (lowest.isEmpty() || areAllAdded) {
+            whenKnown.accept(Optional.of(startOffsets(pop, 0)));
+            return;
+        }
+        starts.findFirstAdded(
+                pop.group(),
+                pop.topic(),
+                lowest.get().queueId(),
+                first -> whenKnown.accept(
+                        first.isPresent() ? Optional.of(startOffsets(pop, first.getAsInt())) : Optional.empty()));
+    }
+
+    private List<GroupOffset> startOffsets(Request.Pop pop, int firstAdded) {
+        return unstarted(pop).stream()
+                .map(queue -> {
+                    boolean skips = queue.queueId() < firstAdded && maySkip(pop, queue);
+                    return new GroupOffset(
+                            pop.group(), queue, skips ? queues.maxOffset(queue) : queues.minOffset(queue));
+                })
+                .toList();
+    }
+
+    private boolean maySkip(Request.Pop pop, QueueKey queue) {
+        return pop.fromEnd()
+                && !queues.isWhole(queue)
+                && queues.minOffset(queue) < queues.maxOffset(queue)
+                && !queue.topic().equals(Names.retryTopic(pop.group()));
+    }
+
+    private List<QueueKey> unstarted(Request.Pop pop) {
+        var topic = parts.topics().find(pop.topic());
+        if (topic == null) return List.of();
+        var ids = pop.queueId() >= 0 ? IntStream.of(pop.queueId()) : IntStream.range(0, topic.readQueues());
+        return ids.mapToObj(id -> new QueueKey(pop.topic(), id))
+                .filter(queue -> next(pop.group(), queue).isEmpty())
+                .toList();
+    }
+}

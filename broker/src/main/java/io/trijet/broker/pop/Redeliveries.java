@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.pop;
+
+import io.trijet.broker.pop.PopSource.Step;
+import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.state.Delivery;
+import io.trijet.shard.state.QueueDeliveries;
+import io.trijet.shard.state.RetryQueues;
+import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateChange.GroupOffset;
+import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.index.QueueKey;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Adds the messages of one queue whose invisible time is over to a pop's batch. The pop's filter does not apply: the
+/// group has accepted them before. Owned by the shard's lane.
+final class Redeliveries {
+    /// Deliveries of one queue that one step looks at.
+    private static final int MAX_DELIVERIES = 64;
+
+    private final ShardContext context;
+    private final PopParts parts;
+    private final PopReader reader;
+    private final DeadDeliveries dead;
+
+    Redeliveries(ShardContext context, PopParts parts, PopReader reader, DeadDeliveries dead) {
+        this.context = context;
+        this.parts = parts;
+        this.reader = reader;
+        this.dead = dead;
+    }
+
+    void take(Step step, QueueKey queue) {
+        var pop = step.pop().request();
+        var given = parts.machine().state().deliveries(pop.group(), queue);
+        if (given.isEmpty()) return;
+        for (var delivery : pop.ordered() ? inOrder(step, given) : due(given, step.nowMillis())) {
+            boolean isComplete = take(step, queue, delivery);
+            // In an ordered queue no message may overtake one that cannot be given now.
+            if (!step.mayGoOn() || (pop.ordered() && !isComplete)) return;
+        }
+    }
+
+    private static List<Delivery> due(QueueDeliveries given, long nowMillis) {
+        var due = given.due(nowMillis, MAX_DELIVERIES);
+        return due.isEmpty() ? given.dueAfter(PopRules.latestDueMillis(nowMillis), MAX_DELIVERIES) : due;
+    }
+
+    private static List<Delivery> inOrder(Step step, QueueDeliveries given) {
+        var turn = PopRules.turn(given, step.pop().request().attemptId(), step.nowMillis());
+        return turn == PopRules.Turn.AGAIN
+                ? given.all().stream().limit(MAX_DELIVERIES).toList()
+                : List.of();
+    }
+
+    /// False if a message of the delivery is left for a later pop.
+    private boolean take(Step step, QueueKey queue, Delivery delivery) {
+        var group = step.pop().request().group();
+        boolean isOver = PopRules.isOver(delivery, step.nowMillis());
+        step.budget().spendItems(1);
+        if (isOver && dead.isLast(group, delivery)) {
+            step.budget().spendItems(delivery.count());
+            dead.bury(group, queue, delivery);
+            return true;
+        }
+        var stored = RetryQueues.stored(group, queue);
+        long from = firstKept(group, queue, delivery, parts.queues().minOffset(stored));
+        int attempt = Math.max(1, delivery.attempt() + (isOver ? 1 : 0));
+        var visitor = new Pending(step.batch(), queue, delivery, attempt);
+        return reader.read(stored, from, delivery.end(), step.budget(), visitor) >= delivery.end();
+    }
+
+    /// Ends the delivery of the messages that retention has deleted, and returns the offset of the first other one.
+    private long firstKept(String group, QueueKey queue, Delivery delivery, long minOffset) {
+        var gone = new ArrayList<GroupOffset>();
+        long at = delivery.firstOffset();
+        for (; at < delivery.end() && (at < minOffset || !delivery.contains(at)); at++)
+            if (delivery.contains(at)) gone.add(new GroupOffset(group, queue, at));
+        if (!gone.isEmpty() && parts.machine().propose(new StateChange.Acknowledged(gone), AppendListener.NOBODY))
+            context.meter().add(BrokerMetric.POPPED_GONE, gone.size());
+        return at;
+    }
+
+    /// Adds the pending messages of one delivery to a batch.
+    private record Pending(PopBatch batch, QueueKey queue, Delivery delivery, int attempt)
+            implements PopReader.Visitor {
+        @Override
+        public boolean wants(long queueOffset, QueueEntry entry) {
+            return delivery.contains(queueOffset);
+        }
+
+        @Override
+        public boolean hasRoom(QueueEntry entry) {
+            return batch.hasRoom(entry.size());
+        }
+
+        @Override
+        public void accept(long queueOffset, MemorySegment message) {
+            batch.add(PoppedMessage.copyOf(queue, queueOffset, attempt, message));
+        }
+    }
+}

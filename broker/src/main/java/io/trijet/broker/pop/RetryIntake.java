@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.pop;
+
+import io.trijet.broker.pop.PopSource.Step;
+import io.trijet.broker.pop.PopSource.Visit;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.name.Names;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.state.Delivery;
+import io.trijet.shard.state.RetryQueues;
+import io.trijet.shard.state.StateChange;
+import io.trijet.shard.state.StateChange.GroupDelivery;
+import io.trijet.shard.state.StateChange.GroupOffset;
+import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.index.QueueKey;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// Makes the messages of a group's retry topic available to its pops: redriven dead letters, and retries from a time
+/// when the group pulled.
+///
+/// Owned by the shard's lane. One record advances the group's offset in a retry queue and turns the messages that it
+/// passes into deliveries that are untried and due, each under the alias in its original topic (`RetryQueues`). So a
+/// message is never passed without being owed to a consumer, and one for a topic that nobody pops holds up no other.
+final class RetryIntake {
+    private final PopParts parts;
+    private final PopOffsets offsets;
+    private final PopReader reader;
+    private final Consumer<PendingPop.Key> whenAvailable;
+
+    RetryIntake(PopParts parts, PopOffsets offsets, PopReader reader, Consumer<PendingPop.Key> whenAvailable) {
+        this.parts = parts;
+        this.offsets = offsets;
+        this.reader = reader;
+        this.whenAvailable = whenAvailable;
+    }
+
+    /// The number of retry queues whose aliases the pop visits.
+    int queueCount(Request.Pop pop) {
+        var name = Names.retryTopic(pop.group());
+        var topic = parts.topics().find(name);
+        return topic == null || name.equals(pop.topic()) ? 0 : topic.readQueues();
+    }
+
+    /// Whether `takeIn` has messages to take in. A remoting push consumer pulls the retry topic by itself, also if it
+    /// pops the others. Until an upgrade is finished the messages wait: an older leader would not deliver them.
+    boolean hasWork(Step step, QueueKey alias) {
+        var group = step.pop().request().group();
+        var queue = RetryQueues.stored(group, alias);
+        return from(group, queue) < parts.queues().maxOffset(queue)
+                && parts.level().current() >= FeatureLevel.OWNERSHIP
+                && !parts.memberships().subscriptions(group).containsKey(queue.topic())
+                && !PopRules.isAnyOver(parts.machine().state().deliveries(group, alias), step.nowMillis())
+                && parts.machine().fault(group, List.of(queue)).isEmpty();
+    }
+
+    /// Takes in the next messages of the retry queue behind `alias`, unless the pop has some to take already.
+    Visit takeIn(Step step, QueueKey alias) {
+        if (!hasWork(step, alias)) return Visit.IDLE;
+        var group = step.pop().request().group();
+        var queue = RetryQueues.stored(group, alias);
+        long from = from(group, queue);
+        long end = parts.queues().maxOffset(queue);
+        var sorter = new Sorter(queue, from);
+        long next = reader.read(queue, from, Math.min(end, from + Delivery.MOST), step.budget(), sorter);
+        if (next == from) return Visit.IDLE;
+        var change = new StateChange.Popped(List.of(new GroupOffset(group, queue, next)), sorter.deliveries(group));
+        boolean isRecorded = parts.machine().propose(change, AppendListener.NOBODY);
+        for (var target : sorter.pending.keySet()) whenAvailable.accept(new PendingPop.Key(group, target.topic()));
+        return Visit.of(isRecorded, next < end);
+    }
+
+    private long from(String group, QueueKey queue) {
+        return Math.max(offsets.next(group, queue).orElse(0), parts.queues().minOffset(queue));
+    }
+
+    /// Sorts up to `Delivery.MOST` messages of a retry queue by their original topic.
+    private final class Sorter implements PopReader.Visitor {
+        private final QueueKey queue;
+        private final long from;
+        /// Bit i stands for the message at `from + i`.
+        private final Map<QueueKey, Long> pending = new TreeMap<>();
+
+        Sorter(QueueKey queue, long from) {
+            this.queue = queue;
+            this.from = from;
+        }
+
+        @Override
+        public boolean wants(long queueOffset, QueueEntry entry) {
+            return true;
+        }
+
+        @Override
+        public boolean hasRoom(QueueEntry entry) {
+            return true;
+        }
+
+        /// A message whose topic does not exist stays owed in the retry queue itself, where it counts as lag.
+        @Override
+        public void accept(long queueOffset, MemorySegment message) {
+            var target = MessageCodec.properties(message, 0)
+                    .get(PropertyNames.RETRY_TOPIC)
+                    .filter(topic ->
+                            !topic.equals(queue.topic()) && parts.topics().find(topic) != null)
+                    .map(topic -> RetryQueues.alias(topic, queue.queueId()))
+                    .orElse(queue);
+            pending.merge(target, 1L << (queueOffset - from), (some, more) -> some | more);
+        }
+
+        List<GroupDelivery> deliveries(String group) {
+            var deliveries = new ArrayList<GroupDelivery>();
+            pending.forEach((target, bits) -> {
+                int first = Long.numberOfTrailingZeros(bits);
+                deliveries.add(new GroupDelivery(group, target, Delivery.untried(from + first, bits >>> first)));
+            });
+            return deliveries;
+        }
+    }
+}

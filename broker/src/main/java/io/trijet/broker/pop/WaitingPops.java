@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.pop;
+
+import io.trijet.broker.pull.WaitingPulls;
+import io.trijet.broker.pull.WaitingPulls.Waiting;
+import io.trijet.environment.Connection;
+import io.trijet.protocol.name.Names;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.config.Limit;
+import io.trijet.storage.index.QueueKey;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+
+/// The pops that are not answered yet: those that wait for messages, and those that wait for the next step of their
+/// search.
+///
+/// Owned by the shard's lane. However many there are, one turn of the lane runs one step of one search, and a few
+/// pops that were woken. Both kinds are bounded like waiting pulls, and end at their deadline or with their connection.
+final class WaitingPops {
+    /// What is due and could not be given out is looked at again after this time.
+    private static final long SHORTEST_PAUSE_MILLIS = 20;
+    /// Woken pops that take their first step in one turn.
+    private static final int MAX_WOKEN = 8;
+
+    private static final int MAX_EXPIRED = 100;
+
+    /// Serves the pops.
+    interface Server {
+        /// Begins a new search. True if it was answered: the next pop that waits may find something, too.
+        boolean serve(PendingPop pop);
+
+        /// Takes the next step of a search. `isStale`: messages may have arrived in queues that it has passed.
+        void resume(PopSearch search, boolean isStale);
+
+        /// Answers that nothing was found in time.
+        void expire(PendingPop pop);
+    }
+
+    /// The pops of one group and topic.
+    private static final class Place {
+        /// Counts the times at which messages may have become available.
+        private long wakeUps;
+
+        private final DueAlarm visibleAgain;
+
+        Place(DueAlarm visibleAgain) {
+            this.visibleAgain = visibleAgain;
+        }
+    }
+
+    private final ShardContext context;
+    private final PopParts parts;
+    private final Server server;
+    private final WaitingPulls<PendingPop.Key, PendingPop> waiting;
+    private final WaitingPulls<PendingPop.Key, PopSearch> searching;
+    private final DueAlarm deadlines;
+    private final Map<PendingPop.Key, Place> places = new HashMap<>();
+    /// The places that an arrival in a topic concerns: each is listed under its own topic and its group's retry topic.
+    private final Map<String, Set<PendingPop.Key>> byTopic = new HashMap<>();
+    private final Set<Connection> watched = new HashSet<>();
+    private final Set<String> arrivedIn = new LinkedHashSet<>();
+    /// Places whose pops are to be served again: those that waited before the mark.
+    private final SequencedMap<PendingPop.Key, Long> woken = new LinkedHashMap<>();
+    /// Places with searches, in the order of their next steps.
+    private final SequencedSet<PendingPop.Key> turns = new LinkedHashSet<>();
+    private boolean isLookDue;
+    private boolean isStepDue;
+
+    WaitingPops(ShardContext context, PopParts parts, Server server) {
+        this.context = context;
+        this.parts = parts;
+        this.server = server;
+        var limits = context.config().limits();
+        var bounds = new WaitingPulls.Limits(
+                limits.count(Limit.MAX_WAITING_PULLS),
+                limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION),
+                limits.get(Limit.MAX_WAITING_PULL_BYTES));
+        waiting = new WaitingPulls<>(bounds);
+        searching = new WaitingPulls<>(bounds);
+        deadlines = new DueAlarm(context, this::expire);
+    }
+
+    /// Lets the pop wait for messages until its deadline. False if too many wait.
+    boolean await(PendingPop pop) {
+        var connection = pop.exchange().connection();
+        if (!waiting.park(new Waiting<>(pop.key(), connection, pop.deadlineNanos(), pop.roughBytes(), pop)))
+            return false;
+        enter(pop, pop.deadlineNanos());
+        dueTimesChanged(pop.key());
+        return true;
+    }
+
+    /// Lets the search continue after the lane's other work. False if too many wait for that.
+    boolean pause(PopSearch search) {
+        var pop = search.pop();
+        var place = places.get(pop.key());
+        search.paused(place == null ? 0 : place.wakeUps);
+        var connection = pop.exchange().connection();
+        if (!searching.park(new Waiting<>(pop.key(), connection, pop.searchDeadlineNanos(), pop.roughBytes(), search)))
+            return false;
+        enter(pop, pop.searchDeadlineNanos());
+        turns.add(pop.key());
+        scheduleStep();
+        return true;
+    }
+
+    boolean hasSearches() {
+        return searching.count() > 0;
+    }
+
+    private void enter(PendingPop pop, long deadlineNanos) {
+        var key = pop.key();
+        if (!places.containsKey(key)) {
+            places.put(key, new Place(new DueAlarm(context, () -> lookAtDue(key))));
+            for (var topic : topicsOf(key))
+                byTopic.computeIfAbsent(topic, _ -> new LinkedHashSet<>()).add(key);
+        }
+        var connection = pop.exchange().connection();
+        if (watched.add(connection)) connection.onClosed(context.lane(), () -> forget(connection));
+        deadlines.atNanos(deadlineNanos);
+    }
+
+    private void leaveIfEmpty(PendingPop.Key key) {
+        if (waiting.anyAt(key) || searching.anyAt(key)) return;
+        var place = places.remove(key);
+        if (place == null) return;
+        place.visibleAgain.cancel();
+        for (var topic : topicsOf(key))
+            byTopic.computeIfPresent(topic, (_, keys) -> keys.remove(key) && keys.isEmpty() ? null : keys);
+    }
+
+    private static List<String> topicsOf(PendingPop.Key key) {
+        return List.of(key.topic(), Names.retryTopic(key.group()));
+    }
+
+    /// Removes and returns all pops.
+    List<PendingPop> takeAll() {
+        var all = new ArrayList<PendingPop>();
+        for (var key : waiting.places())
+            for (var each : waiting.takeAt(key, waiting.mark(), Integer.MAX_VALUE)) all.add(each.pull());
+        for (var key : searching.places())
+            for (var each : searching.takeAt(key, searching.mark(), Integer.MAX_VALUE))
+                all.add(each.pull().pop());
+        for (var pop : all) leaveIfEmpty(pop.key());
+        return all;
+    }
+
+    private void forget(Connection connection) {
+        watched.remove(connection);
+        for (var each : waiting.takeOf(connection)) leaveIfEmpty(each.place());
+        for (var each : searching.takeOf(connection)) abandoned(each.place());
+    }
+
+    private void expire() {
+        long now = context.clock().nanos();
+        for (var each : waiting.takeDue(now, MAX_EXPIRED)) {
+            server.expire(each.pull());
+            leaveIfEmpty(each.place());
+        }
+        for (var each : searching.takeDue(now, MAX_EXPIRED)) {
+            server.expire(each.pull().pop());
+            abandoned(each.place());
+        }
+        waiting.nextDeadlineNanos().ifPresent(deadlines::atNanos);
+        searching.nextDeadlineNanos().ifPresent(deadlines::atNanos);
+    }
+
+    /// A search ended before it had seen everything: a pop that waits takes over.
+    private void abandoned(PendingPop.Key key) {
+        wakeWaiting(key);
+        leaveIfEmpty(key);
+    }
+
+    // ---- Steps of searches
+
+    private void scheduleStep() {
+        if (isStepDue || turns.isEmpty()) return;
+        isStepDue = true;
+        context.lane().yieldThen(this::step);
+    }
+
+    private void step() {
+        isStepDue = false;
+        var key = turns.removeFirst();
+        var place = places.get(key);
+        for (var each : searching.takeAt(key, searching.mark(), 1))
+            server.resume(each.pull(), place == null || each.pull().hasMissed(place.wakeUps));
+        if (searching.anyAt(key)) turns.add(key);
+        leaveIfEmpty(key);
+        scheduleStep();
+    }
+
+    // ---- Waking
+
+    /// Called once for each message: gathers, and looks at the end of the pass.
+    void arrived(QueueKey queue) {
+        if (!byTopic.containsKey(queue.topic())) return;
+        arrivedIn.add(queue.topic());
+        scheduleLook();
+    }
+
+    /// Messages may have become available to the group in the topic.
+    void wake(PendingPop.Key key) {
+        var place = places.get(key);
+        if (place == null) return;
+        place.wakeUps++;
+        wakeWaiting(key);
+    }
+
+    /// Lets the pops that wait look for messages that a search has left behind. Other searches have missed nothing.
+    void wakeWaiting(PendingPop.Key key) {
+        if (!waiting.anyAt(key)) return;
+        woken.put(key, waiting.mark());
+        scheduleLook();
+    }
+
+    private void scheduleLook() {
+        if (isLookDue) return;
+        isLookDue = true;
+        context.lane().defer(this::lookAtWoken);
+    }
+
+    /// One after the other, until one finds nothing: those behind it would find nothing either, unless they ask for
+    /// another queue.
+    private void lookAtWoken() {
+        for (var topic : arrivedIn) byTopic.getOrDefault(topic, Set.of()).forEach(this::wake);
+        arrivedIn.clear();
+        for (int left = MAX_WOKEN; left > 0 && !woken.isEmpty(); left--) {
+            var next = woken.firstEntry();
+            var waiter = waiting.takeAt(next.getKey(), next.getValue(), 1);
+            boolean mayGoOn = !waiter.isEmpty()
+                    && (server.serve(waiter.getFirst().pull())
+                            || waiter.getFirst().pull().request().queueId() >= 0);
+            if (!mayGoOn) woken.remove(next.getKey(), next.getValue());
+            leaveIfEmpty(next.getKey());
+        }
+        isLookDue = !woken.isEmpty() || !arrivedIn.isEmpty();
+        if (isLookDue) context.lane().yieldThen(this::lookAtWoken);
+    }
+
+    /// What the group popped of the topic, or until when, has changed.
+    void dueTimesChanged(PendingPop.Key key) {
+        if (!places.containsKey(key)) return;
+        long dueMillis = Long.MAX_VALUE;
+        var first = new QueueKey(key.topic(), 0);
+        var end = new QueueKey(key.topic(), Integer.MAX_VALUE);
+        for (var given : parts.machine()
+                .state()
+                .deliveriesOf(key.group())
+                .subMap(first, end)
+                .values()) dueMillis = Math.min(dueMillis, given.nextDueMillis().orElse(Long.MAX_VALUE));
+        if (dueMillis != Long.MAX_VALUE) visibleAt(key, dueMillis);
+    }
+
+    /// Messages that the group popped of the topic become visible again at this time.
+    void visibleAt(PendingPop.Key key, long dueMillis) {
+        var place = places.get(key);
+        if (place == null) return;
+        long leftMillis = dueMillis - parts.timers().clock().wallMillis();
+        long pauseMillis = Math.clamp(leftMillis, SHORTEST_PAUSE_MILLIS, PopRules.MOST_INVISIBLE_MILLIS);
+        place.visibleAgain.atNanos(
+                context.clock().nanos() + Duration.ofMillis(pauseMillis).toNanos());
+    }
+
+    private void lookAtDue(PendingPop.Key key) {
+        wake(key);
+        dueTimesChanged(key);
+    }
+}

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.pop;
+
+import static io.trijet.broker.ConsumerWorld.SECOND;
+import static io.trijet.broker.ConsumerWorld.bodies;
+import static io.trijet.broker.ConsumerWorld.messages;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.broker.ConsumerWorld;
+import io.trijet.broker.retry.Redrive;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.replication.ReplicationMode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Dead letters that an operator returns to a group that pops.
+final class RedriveTest {
+    private static final String RETRIES = "%RETRY%g";
+
+    private final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+    private final PoppingClient consumer = new PoppingClient(world, "g");
+
+    RedriveTest() {
+        world.createTopic("T", 2);
+        world.createTopic("U", 1);
+        consumer.configure("\"retryMaxTimes\":1");
+    }
+
+    /// Sends the messages and fails at both attempts.
+    private void deadLetter(String topic, String... bodies) {
+        for (var body : bodies) world.send(topic, 0, body);
+        failTwice(topic, bodies);
+    }
+
+    private void failTwice(String topic, String... bodies) {
+        for (int attempt = 0; attempt < 2; attempt++) {
+            var popped = consumer.pop(consumer.request(topic));
+            assertThat(bodies(popped)).containsExactly(bodies);
+            assertThat(messages(popped).getFirst().reconsumeTimes()).isEqualTo(attempt);
+            consumer.fail();
+        }
+        assertThat(consumer.popBodies(topic)).isEmpty();
+        world.settle();
+    }
+
+    private List<StoredMessage> pull(String topic) {
+        var pull = ConsumerWorld.pull("g", topic, 0, 0, 4, 0, "*", 1);
+        return messages(world.ask(world.leader(), consumer.line(), RequestCode.PULL_MESSAGE, pull));
+    }
+
+    private void redrive(StoredMessage letter) {
+        var fields = Redrive.fields("g", letter.offsetMessageId(), letter);
+        var answer = world.ask(world.leader(), world.connect(), RequestCode.SEND_MESSAGE, fields, letter.body());
+        assertThat(answer.code()).as(answer.remark()).isZero();
+    }
+
+    private void redriveAll() {
+        pull("%DLQ%g").forEach(this::redrive);
+    }
+
+    @Test
+    void they_come_to_this_group_only_and_count_as_lag_until_they_are_acknowledged() {
+        var other = new PoppingClient(world, "other");
+        deadLetter("T", "a", "b");
+        other.acknowledgeAll(other.pop(other.request("T")));
+        redriveAll();
+        assertThat(other.popBodies("T")).isEmpty();
+
+        var popped = consumer.pop(consumer.request("T"));
+        assertThat(bodies(popped)).containsExactly("a", "b");
+        assertThat(messages(popped)).allMatch(message -> message.topic().equals("T"));
+        assertThat(consumer.lag(RETRIES)).isEqualTo(2);
+        consumer.acknowledgeAll(popped);
+        consumer.acknowledgeAll(popped);
+        assertThat(consumer.lag(RETRIES)).isZero();
+        consumer.fail();
+        assertThat(consumer.popBodies("T")).isEmpty();
+    }
+
+    @Test
+    void they_have_all_attempts_anew_and_can_become_dead_letters_again() {
+        deadLetter("T", "a");
+        redriveAll();
+        failTwice("T", "a");
+        var letters = pull("%DLQ%g");
+        assertThat(letters).hasSize(2);
+        assertThat(letters.getLast().properties().get(PropertyNames.DEAD_LETTER_ORIGIN_TOPIC))
+                .hasValue("T");
+        redrive(letters.getLast());
+        assertThat(consumer.popBodies("T")).containsExactly("a");
+    }
+
+    @Test
+    void each_comes_with_its_own_topic_also_after_a_change_of_leader() {
+        deadLetter("U", "of U");
+        deadLetter("T", "of T");
+        redriveAll();
+        var popped = consumer.pop(consumer.request("T"));
+        assertThat(bodies(popped)).containsExactly("of T");
+        consumer.acknowledgeAll(popped);
+        assertThat(consumer.lag(RETRIES)).isOne();
+
+        world.leader().cutPower();
+        world.settle();
+        assertThat(consumer.popBodies("T")).isEmpty();
+        failTwice("U", "of U");
+    }
+
+    @Test
+    void a_consumer_that_waits_is_woken_whatever_its_filter() {
+        deadLetter("T", "a");
+        int asked = consumer.post(consumer.request("T").add("exp", "other").add("pollTime", 15_000));
+        world.world.runFor(SECOND);
+        redriveAll();
+        world.world.runFor(SECOND);
+        assertThat(bodies(consumer.line().answer(asked).orElseThrow())).containsExactly("a");
+    }
+
+    @Test
+    void a_consumer_that_only_asks_is_notified() {
+        deadLetter("T", "a");
+        assertThat(consumer.ask(RequestCode.NOTIFICATION, consumer.request("T"))
+                        .fields()
+                        .get("hasMsg"))
+                .isEqualTo("false");
+        redriveAll();
+        assertThat(consumer.ask(RequestCode.NOTIFICATION, consumer.request("T"))
+                        .fields()
+                        .get("hasMsg"))
+                .isEqualTo("true");
+    }
+
+    @Test
+    void an_ordered_group_gets_them_in_order_and_one_consumer_at_a_time() {
+        deadLetter("T", "a", "b", "c");
+        consumer.configure("\"retryMaxTimes\":1,\"consumeMessageOrderly\":true");
+        redriveAll();
+        var two = consumer.request("T").add("maxMsgNums", 2);
+        assertThat(bodies(consumer.pop(two.add("attemptId", "one")))).containsExactly("a", "b");
+        var repeated = consumer.pop(two);
+        assertThat(bodies(repeated)).as("the answer was lost").containsExactly("a", "b");
+        assertThat(messages(repeated)).allMatch(message -> message.reconsumeTimes() == 0);
+
+        assertThat(bodies(consumer.pop(two.add("attemptId", "two")))).isEmpty();
+        consumer.acknowledgeAll(repeated);
+        assertThat(bodies(consumer.pop(two))).containsExactly("c");
+    }
+
+    @Test
+    void a_consumer_that_pulls_the_retry_topic_does_not_get_them_by_pop_as_well() {
+        deadLetter("T", "a");
+        world.heartbeat(
+                world.leader(),
+                consumer.line(),
+                "c1",
+                "g",
+                MessageModel.CLUSTERING,
+                Subscription.ofTags("T", "*", 1),
+                Subscription.ofTags(RETRIES, "*", 1));
+        redriveAll();
+        assertThat(consumer.popBodies("T")).isEmpty();
+        assertThat(pull(RETRIES)).singleElement().matches(copy -> copy.reconsumeTimes() == 0);
+    }
+
+    @Test
+    void one_that_waits_for_a_pop_reaches_a_consumer_that_pulls_its_topic() {
+        deadLetter("U", "of U");
+        redriveAll();
+        assertThat(consumer.popBodies("T")).isEmpty();
+        var atTheEnd = ConsumerWorld.pull("g", "U", 0, 1, 6, 15_000, "*", 1);
+        world.post(world.leader(), consumer.line(), RequestCode.PULL_MESSAGE, atTheEnd);
+        world.world.runFor(30 * SECOND);
+        assertThat(pull(RETRIES)).hasSize(2);
+        assertThat(consumer.lag(RETRIES)).isOne();
+    }
+
+    @Test
+    void a_message_without_a_topic_to_return_to_stays_as_lag_and_holds_up_no_other() {
+        deadLetter("T", "a");
+        world.send(RETRIES, 0, "of no topic");
+        world.send(RETRIES, 0, "of an unknown topic", PropertyNames.RETRY_TOPIC + "\u0001gone\u0002");
+        redriveAll();
+        var popped = consumer.pop(consumer.request("T"));
+        assertThat(bodies(popped)).containsExactly("a");
+        consumer.acknowledgeAll(popped);
+        assertThat(consumer.lag(RETRIES)).isEqualTo(2);
+    }
+}

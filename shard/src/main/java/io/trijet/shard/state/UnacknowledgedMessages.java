@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.state;
+
+import io.trijet.protocol.name.Names;
+import io.trijet.storage.index.QueueKey;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The messages of one stored queue that a popping group's offset has passed and that are not acknowledged. They count
+/// as lag. For a retry queue this includes the deliveries under all its aliases (`RetryQueues`). Immutable.
+public final class UnacknowledgedMessages {
+    private final List<QueueDeliveries> parts = new ArrayList<>();
+
+    public UnacknowledgedMessages(BrokerState state, String group, QueueKey queue) {
+        parts.add(state.deliveries(group, queue));
+        if (!Names.isRetryTopic(queue.topic())) return;
+        state.deliveriesOf(group).forEach((other, deliveries) -> {
+            if (RetryQueues.isAlias(other) && RetryQueues.stored(group, other).equals(queue)) parts.add(deliveries);
+        });
+    }
+
+    public long messageCount() {
+        long count = 0;
+        for (var part : parts) count += part.messageCount();
+        return count;
+    }
+
+    /// The number of them that were popped more than once.
+    public long retriedCount() {
+        long count = 0;
+        for (var part : parts) count += part.retriedCount();
+        return count;
+    }
+
+    /// The offset of the oldest message that is not consumed, if the group's offset is `next`.
+    public long oldestOffset(long next) {
+        long oldest = next;
+        for (var part : parts) oldest = part.oldestOffset(oldest);
+        return oldest;
+    }
+}
