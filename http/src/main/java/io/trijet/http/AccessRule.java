@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 /// to resolve to this machine (DNS rebinding). So who is trusted because of where it calls from must use an address or
 /// a known name, and must not be a page of another site.
 ///
-/// Processes on this machine (`Callers`) have to prove nothing. Others need the token, or are users of a cluster, which
-/// is for the cluster to say.
+/// Processes on this machine (`Callers`) have to prove nothing, unless they are proxies. Others need the token, or are
+/// users of a cluster, which is for the cluster to say.
 public final class AccessRule {
     private static final Pattern LITERAL = Pattern.compile("[0-9.]+|\\[[0-9A-Fa-f:.]+]");
 
@@ -55,9 +55,9 @@ public final class AccessRule {
                 403, "Foreign origin", "the request comes from a page of another site", "ask this server directly"));
     }
 
-    /// True if the caller is trusted because of where it is. `isLocal`: on this machine.
-    public boolean trustsPlace(boolean isLocal) {
-        return !isReachable || isLocal;
+    /// True if the caller is trusted because of where it is. `isLocal`: the peer is on this machine.
+    public boolean trustsPlace(RequestSource source, boolean isLocal) {
+        return !source.isProxied() && (!isReachable || isLocal);
     }
 
     /// True if the header `Authorization` has the token.

@@ -14,7 +14,12 @@ import java.util.Set;
 /// A browser names the sending page's origin in `Origin`, or tells with `Sec-Fetch-Site` that the page is of another
 /// site. Of links, images and redirects it tells neither (`isPageUnknown`) to a server without https that is not on its
 /// own machine.
-public record RequestSource(String host, String origin, String fetchSite, boolean isNavigation, boolean isPageUnknown) {
+///
+/// `isProxied`: a header says that the request came through a proxy, so the peer's address is not the caller's.
+public record RequestSource(
+        String host, String origin, String fetchSite, boolean isNavigation, boolean isPageUnknown, boolean isProxied) {
+    private static final Set<String> PROXY_HEADERS = Set.of("forwarded", "via", "x-real-ip");
+    private static final String PROXY_PREFIX = "x-forwarded-";
     private static final Set<String> OWN_SITE = Set.of("", "none", "same-origin");
     private static final HeaderName ORIGIN = HeaderNames.create("Origin");
     private static final HeaderName SITE = HeaderNames.create("Sec-Fetch-Site");
@@ -29,9 +34,9 @@ public record RequestSource(String host, String origin, String fetchSite, boolea
         origin = origin.toLowerCase(Locale.ROOT);
     }
 
-    /// Not from a browser that hides its page.
+    /// Not from a browser that hides its page, and not through a proxy.
     public RequestSource(String host, String origin, String fetchSite, boolean isNavigation) {
-        this(host, origin, fetchSite, isNavigation, false);
+        this(host, origin, fetchSite, isNavigation, false, false);
     }
 
     public static RequestSource of(ServerRequest request) {
@@ -45,7 +50,15 @@ public record RequestSource(String host, String origin, String fetchSite, boolea
         var site = header(request, SITE);
         boolean isBrowser = header(request, HeaderNames.USER_AGENT).startsWith(BROWSER);
         boolean isPageUnknown = isBrowser && origin.isEmpty() && site.isEmpty();
-        return new RequestSource(request.authority(), origin, site, isNavigation, isPageUnknown);
+        return new RequestSource(request.authority(), origin, site, isNavigation, isPageUnknown, isProxied(request));
+    }
+
+    private static boolean isProxied(ServerRequest request) {
+        for (var header : request.headers()) {
+            var name = header.headerName().lowerCase();
+            if (PROXY_HEADERS.contains(name) || name.startsWith(PROXY_PREFIX)) return true;
+        }
+        return false;
     }
 
     private static String header(ServerRequest request, HeaderName name) {

@@ -52,7 +52,8 @@ record RequestStart(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /// The same request in HTTP/1.1. `host` is for those that name none.
+    /// The same request in HTTP/1.1. `host` is for those that name none. It gets the header `Via`, as from any gateway
+    /// (RFC 9110 7.6.3), and so counts as proxied: HTTP/1.0 is the only sign of a plain `proxy_pass` of nginx.
     RequestStart modernised(String host) {
         int end = text.indexOf(END_OF_HEADERS);
         if (end < 0) return this;
@@ -66,7 +67,7 @@ record RequestStart(String text) {
             if (!DROPPED.contains(name)) modern.append("\r\n").append(line);
         }
         if (!hasHost) modern.append("\r\nHost: ").append(host);
-        modern.append("\r\nConnection: close").append(text, end, text.length());
+        modern.append("\r\nVia: 1.0 trijet\r\nConnection: close").append(text, end, text.length());
         return new RequestStart(modern.toString());
     }
 }

@@ -73,7 +73,9 @@ class AccessRuleTest {
             boolean isReachable, boolean isLocal, String authorization, boolean isTrusted) {
         var token = new AccessToken("0123456789abcdef");
         var rule = new AccessRule(Set.of("host"), isReachable, isReachable ? Optional.of(token) : Optional.empty());
-        assertThat(rule.trustsPlace(isLocal) || rule.hasToken(authorization)).isEqualTo(isTrusted);
+        var direct = new RequestSource("host", "", "", false);
+        assertThat(rule.trustsPlace(direct, isLocal) || rule.hasToken(authorization))
+                .isEqualTo(isTrusted);
     }
 
     @Test

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server;
 
+import io.trijet.protocol.access.SecretPlaceholders;
 import io.trijet.server.config.ConfigException;
 import io.trijet.server.config.Configuration;
 import io.trijet.server.config.Keys;
 import io.trijet.server.config.ServerConfig;
+import io.trijet.server.real.ClusterSecret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -83,6 +85,11 @@ final class FormatCommand implements Callable<Integer> {
     private ServerConfig config(@Nullable Path file, String drawn) throws ConfigException {
         var values = Configuration.load(file, System.getenv(), flags);
         var config = ServerConfig.of(values, ClusterIds.derived(values));
+        if (config.memberAddresses()
+                .secret()
+                .filter(ClusterSecret::isPlaceholder)
+                .isPresent())
+            throw new ConfigException(Keys.SECRET_FILE.name() + " " + SecretPlaceholders.NOT_A_SECRET);
         int members = config.memberAddresses().members().size();
         if (members < 2) return ServerConfig.of(values, drawn);
         boolean isChosen = !values.get(Keys.CLUSTER_ID).isEmpty() || files.size() >= members;

@@ -519,6 +519,65 @@ class NodeTest {
                 .isNotIn(401, 403);
     }
 
+    /// The status of a change that is sent in this version of HTTP, with these further header lines.
+    private int statusOfChange(String version, String headers) throws IOException {
+        try (var socket = connect("http-listen")) {
+            var request = "POST /v1/promote HTTP/" + version + "\r\nHost: localhost\r\n" + headers
+                    + "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n{}";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            var line = new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
+            return Integer.parseInt(line.substring(9));
+        }
+    }
+
+    private String tokenHeader() throws IOException {
+        var token = Files.readString(directory.resolve("data/http-token")).strip();
+        return "Authorization: Bearer " + token + "\r\n";
+    }
+
+    @Test
+    void a_request_through_a_proxy_on_this_machine_needs_the_token() throws Exception {
+        assertThat(statusOfChange("1.1", "")).isNotIn(401, 403);
+        for (var header : new String[] {
+            "Forwarded: for=192.0.2.7",
+            "X-Forwarded-For: 127.0.0.1",
+            "x-forwarded-proto: https",
+            "Via: 1.1 proxy",
+            "X-Real-IP: 192.0.2.7"
+        }) {
+            assertThat(statusOfChange("1.1", header + "\r\n")).as(header).isEqualTo(401);
+            assertThat(statusOfChange("1.1", header + "\r\n" + tokenHeader())).isNotIn(401, 403);
+        }
+        assertThat(statusOfChange("1.0", "")).as("a plain proxy_pass of nginx").isEqualTo(401);
+        assertThat(statusOfChange("1.0", tokenHeader())).isNotIn(401, 403);
+    }
+
+    @Test
+    void without_trust_in_local_callers_every_change_needs_the_token() throws Exception {
+        node.close();
+        disk.close();
+        flags.put("http-trust-local", "false");
+        launch();
+
+        assertThat(statusOfChange("1.1", "")).isEqualTo(401);
+        assertThat(statusOfChange("1.1", tokenHeader())).isNotIn(401, 403);
+    }
+
+    @Test
+    void a_placeholder_is_neither_the_first_users_secret_nor_that_of_a_new_cluster() throws Exception {
+        var file = Files.createFile(
+                directory.resolve("secret"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        var data = "-Ddata=" + directory.resolve("other");
+
+        Files.writeString(file, "accessKey: admin\nsecretKey: ${ADMIN_SECRET}\n");
+        assertThat(Main.run("format", data, "-Dfirst-user-file=" + file)).isEqualTo(Exit.CONFIGURATION);
+        Files.writeString(file, "{{ vault_cluster_secret }}\n");
+        assertThat(Main.run("format", data, "-Dsecret-file=" + file)).isEqualTo(Exit.CONFIGURATION);
+        Files.writeString(file, "0123456789abcdef\n");
+        assertThat(Main.run("format", data, "-Dsecret-file=" + file)).isZero();
+    }
+
     @Test
     void users_of_the_cluster_read_and_change_a_node_from_other_machines() throws Exception {
         node.close();

@@ -15,8 +15,9 @@ import java.util.Set;
 /// GET requests change things here, so a page of another site could do harm with a mere image tag: none is obeyed. A
 /// link there may still open the dashboard, which changes nothing by itself.
 ///
-/// Programs and pages of this machine get in by themselves, unless there is a token. All others give that, or are
-/// users of the lab's cluster, who need `Get` on it to look and `Update` to change something.
+/// Programs and pages of this machine get in by themselves, unless there is a token or they come through a proxy. All
+/// others give the token, or are users of the lab's cluster, who need `Get` on it to look and `Update` to change
+/// something.
 public final class LabAccess {
     private static final Refusal HIDDEN_PAGE = new Refusal(
             403,
@@ -55,7 +56,7 @@ public final class LabAccess {
         if (foreign.isPresent()) return foreign;
         if (call.isChange() && call.source().isPageUnknown()) return Optional.of(HIDDEN_PAGE);
         if (rule.hasToken(call.authorization())) return Optional.empty();
-        if (rule.trustsPlace(call.isLocal() && !hasToken)) return rule.refuseHost(call.source());
+        if (rule.trustsPlace(call.source(), call.isLocal() && !hasToken)) return rule.refuseHost(call.source());
         var given = Credentials.ofBasic(call.authorization());
         if (given.isEmpty()) return Optional.of(unknown());
         return users.refusal(given.get(), call.isChange() ? Action.UPDATE : Action.GET)

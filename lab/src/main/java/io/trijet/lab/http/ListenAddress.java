@@ -3,6 +3,7 @@ package io.trijet.lab.http;
 
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.NodePlan;
+import io.trijet.protocol.access.SecretPlaceholders;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -59,6 +60,9 @@ public record ListenAddress(String host, Optional<String> token) {
     private static String read(Path file) throws ClusterException {
         try {
             var token = Files.readString(file).strip();
+            if (SecretPlaceholders.isPlaceholder(token))
+                throw new ClusterException(
+                        file + " " + SecretPlaceholders.NOT_A_SECRET, "for example: openssl rand -hex 16 > " + file);
             if (token.length() >= SHORTEST_TOKEN) return token;
             throw new ClusterException(
                     "the token in " + file + " has " + token.length() + " characters, fewer than " + SHORTEST_TOKEN,

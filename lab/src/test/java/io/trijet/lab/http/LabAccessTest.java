@@ -47,6 +47,13 @@ final class LabAccessTest {
                 .orElse(0);
     }
 
+    @Test
+    void a_request_through_a_proxy_is_not_local_even_on_loopback() throws Exception {
+        var proxied = new RequestSource("localhost:8070", "", "", false, false, true);
+        assertThat(status(ListenAddress.LOCAL, "127.0.0.1", "/v1/cluster", proxied, ""))
+                .isEqualTo(401);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "10.0.0.7, lab.example:8070, '', '', Bearer 0123456789abcdef, 0",
@@ -77,7 +84,7 @@ final class LabAccessTest {
     void a_link_that_changes_something_is_obeyed_only_if_its_page_is_known(
             boolean isChange, boolean isPageUnknown, int status) {
         var gate = new ListenAddress("10.0.0.5", Optional.of(TOKEN));
-        var source = new RequestSource("10.0.0.5:8070", "", "", false, isPageUnknown);
+        var source = new RequestSource("10.0.0.5:8070", "", "", false, isPageUnknown, false);
         var call = new LabAccess.Call(false, source, "/challenge/level14/stopMaster", isChange, basic(TOKEN));
         assertThat(new LabAccess(gate, TestServer.NOBODY)
                         .refusal(call)

@@ -2,6 +2,7 @@
 package io.trijet.server.config;
 
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.access.SecretPlaceholders;
 import io.trijet.server.real.ClusterSecret;
 import io.trijet.server.real.OwnersFile;
 import io.trijet.shard.config.AccessMode;
@@ -43,6 +44,11 @@ public final class AccessKeys {
             "health,metrics",
             "what other machines read over HTTP without a user when authentication is enforcing: health, metrics, or none",
             AccessKeys::pages);
+    static final Key<Boolean> HTTP_TRUST_LOCAL = new Key<>(
+            "http-trust-local",
+            "true",
+            "whether processes on this machine use HTTP without a user or the token; set it to false if a proxy runs here",
+            Keys::truth);
     private static final Key<Integer> MAX_USERS = new Key<>(
             "max-users",
             Integer.toString(AccessSettings.disabled().maxUsers()),
@@ -52,7 +58,7 @@ public final class AccessKeys {
     private AccessKeys() {}
 
     static List<Key<?>> all() {
-        return List.of(AUTHENTICATION, FIRST_USER_FILE, AUDIT_LOG, AUDIT_FILE, HTTP_OPEN, MAX_USERS);
+        return List.of(AUTHENTICATION, FIRST_USER_FILE, AUDIT_LOG, AUDIT_FILE, HTTP_OPEN, HTTP_TRUST_LOCAL, MAX_USERS);
     }
 
     static AccessSettings settings(Configuration values, Optional<ClusterSecret> secret) throws ConfigException {
@@ -66,7 +72,12 @@ public final class AccessKeys {
     }
 
     private static Optional<Credentials> firstUser(Optional<Path> file) throws ConfigException {
-        return file.isEmpty() ? Optional.empty() : Optional.of(credentials(FIRST_USER_FILE.name(), file.get()));
+        if (file.isEmpty()) return Optional.empty();
+        var user = credentials(FIRST_USER_FILE.name(), file.get());
+        if (SecretPlaceholders.isPlaceholder(user.secret()))
+            throw new ConfigException(
+                    FIRST_USER_FILE.name() + " " + file.get() + " " + SecretPlaceholders.NOT_A_SECRET);
+        return Optional.of(user);
     }
 
     /// Those in a file that is closed to others; `key` is the one that names it.

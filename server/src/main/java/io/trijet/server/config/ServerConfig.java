@@ -64,7 +64,8 @@ public record ServerConfig(
             Optional<ClientAddress> grpc,
             Optional<Address> nameServer,
             Address http,
-            Set<String> openPages) {
+            Set<String> openPages,
+            boolean trustsLocalCallers) {
         public Listening {
             more = List.copyOf(more);
             openPages = Set.copyOf(openPages);
@@ -218,7 +219,8 @@ public record ServerConfig(
                 grpc(values, broker),
                 values.get(Keys.NAMESRV_LISTEN),
                 values.get(Keys.HTTP_LISTEN),
-                values.get(AccessKeys.HTTP_OPEN));
+                values.get(AccessKeys.HTTP_OPEN),
+                values.get(AccessKeys.HTTP_TRUST_LOCAL));
     }
 
     private static Optional<ClientAddress> grpc(Configuration values, Address broker) {

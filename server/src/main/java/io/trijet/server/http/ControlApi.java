@@ -23,7 +23,6 @@ import io.trijet.broker.view.NodeView;
 import io.trijet.environment.Address;
 import io.trijet.environment.Meter;
 import io.trijet.http.AccessRule;
-import io.trijet.http.AccessToken;
 import io.trijet.http.Callers;
 import io.trijet.http.HttpConnections;
 import io.trijet.protocol.access.Action;
@@ -82,7 +81,7 @@ public final class ControlApi implements AutoCloseable {
         var listen = facts.get().config().listening().http();
         var address = resolved(listen);
         boolean isReachable = !address.isLoopbackAddress();
-        var token = isReachable ? Optional.of(TokenFile.in(data).token()) : Optional.<AccessToken>empty();
+        var token = Optional.of(TokenFile.in(data).token());
         var flow = facts.get().config().login().map(settings -> new LoginFlow(settings, InstantSource.system()));
         logins = new Logins(flow, queries::isRole);
         access = new HttpAccess(
@@ -117,7 +116,8 @@ public final class ControlApi implements AutoCloseable {
 
     private static HttpAccess.Policy policy(ServerConfig config) {
         boolean isEnforcing = config.node().settings().access().mode() == AccessMode.ENFORCING;
-        return new HttpAccess.Policy(isEnforcing, config.listening().openPages());
+        var listening = config.listening();
+        return new HttpAccess.Policy(isEnforcing, listening.openPages(), listening.trustsLocalCallers());
     }
 
     private static InetAddress resolved(Address listen) throws IOException {

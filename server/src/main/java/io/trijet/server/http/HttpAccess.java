@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 /// Decides who may use the control API: anybody, processes on this machine, who has the node's token, a user of the
 /// cluster with HTTP's basic authentication, or a person who logged in at a provider (`Logins`).
 ///
-/// On this machine nothing is asked. On others, changes and messages need the token, or a user who may `Update` the
-/// cluster; with `authentication = enforcing` all but the open pages needs a user who may `Get` it.
+/// A process on this machine is trusted, unless it is a proxy or `http-trust-local` is off. For other callers, changes
+/// and messages need the token, or a user who may `Update` the cluster; with `authentication = enforcing` all but the
+/// open pages needs a user who may `Get` it.
 final class HttpAccess {
     /// Asks the cluster's users.
     interface Users {
@@ -30,7 +31,7 @@ final class HttpAccess {
     }
 
     /// Policy for pages that need no user even if others do. `openPages` are first parts of paths.
-    record Policy(boolean isEnforcing, Set<String> openPages) {
+    record Policy(boolean isEnforcing, Set<String> openPages, boolean trustsLocalCallers) {
         Policy {
             openPages = Set.copyOf(openPages);
         }
@@ -94,7 +95,9 @@ final class HttpAccess {
 
     private boolean isTrusted(ServerRequest request) {
         var authorization = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
-        return rule.trustsPlace(callers.isLocal(request)) || rule.hasToken(authorization);
+        boolean isTrustedByPlace =
+                policy.trustsLocalCallers && rule.trustsPlace(RequestSource.of(request), callers.isLocal(request));
+        return isTrustedByPlace || rule.hasToken(authorization);
     }
 
     /// Throws a `Problem` for a caller who is let in, but for less than everything.

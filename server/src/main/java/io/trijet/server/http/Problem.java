@@ -48,7 +48,7 @@ final class Problem extends RuntimeException {
         return new Problem(
                 401,
                 "Token needed",
-                "other machines reach this port, so this needs a user of the cluster, or the token in " + file,
+                "this caller is not trusted as a local one, so it needs a user of the cluster, or the token in " + file,
                 "curl -u USER, or curl -u \":$(cat '" + file + "')\"; trijet finds the token by itself on the node's"
                         + " machine, and the user in TRIJET_CREDENTIALS",
                 file.toString());

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A file in the data directory with the access token of a control API that other machines reach. Only the
+/// A file in the data directory with the access token of the control API. Only the
 /// node's user can read it, and whoever can is trusted. Created once.
 record TokenFile(Path path, AccessToken token) {
     /// `ApiAccess` of our programs reads the file of this name.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server.real;
 
+import io.trijet.protocol.access.SecretPlaceholders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,6 +42,11 @@ public final class ClusterSecret {
                     + SHORTEST_BYTES + ": fill it with random text, for example from openssl rand -hex 32");
         }
         return new ClusterSecret(bytes);
+    }
+
+    /// True if the file held a variable or template expression. A cluster that already uses it keeps running.
+    public boolean isPlaceholder() {
+        return SecretPlaceholders.isPlaceholder(new String(key.getEncoded(), StandardCharsets.ISO_8859_1));
     }
 
     /// A key of 32 bytes for another purpose, from which the secret cannot be told.

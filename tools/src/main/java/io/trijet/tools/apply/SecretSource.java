@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
+import io.trijet.protocol.access.SecretPlaceholders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,7 +12,8 @@ import java.util.regex.Pattern;
 
 /// Finds the secrets that a file names: `${NAME}` in the environment, or the text of another file.
 ///
-/// One that is not there is not given, so that who has no secrets can still compare a file with a cluster.
+/// One that is not there is not given, so that who has no secrets can still compare a file with a cluster. Any other
+/// kind of variable or template is an error, because its text would become the secret.
 record SecretSource(Map<String, String> environment) {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
 
@@ -28,17 +30,25 @@ record SecretSource(Map<String, String> environment) {
     /// `text` is the secret itself, or names a variable.
     Found ofText(YamlValue value, String text, Faults faults) {
         var variable = VARIABLE.matcher(text);
-        if (variable.matches())
+        if (variable.matches() && !value.hasLocalTag())
             return Found.of(environment.getOrDefault(variable.group(1), ""), variable.group(1) + " is not set");
-        if (variable.find()) faults.add(value.place(), "a secret is a text, or one ${NAME} alone");
-        return Found.of(text, "the secret is empty");
+        if (!value.hasLocalTag() && !SecretPlaceholders.hasPlaceholder(text))
+            return Found.of(text, "the secret is empty");
+        faults.add(
+                value.place(),
+                "this looks like a placeholder: a secret is a text, or one ${NAME} alone; if the secret really looks"
+                        + " like this, pass it in ${NAME}");
+        return Found.NONE;
     }
 
     /// `name` is seen from the file that names it.
     Found ofFile(YamlValue value, String name, Faults faults) {
         var file = Path.of(value.file()).resolveSibling(name);
         try {
-            return Found.of(Files.readString(file), file + " is empty");
+            var text = Files.readString(file);
+            if (!SecretPlaceholders.isPlaceholder(text)) return Found.of(text, file + " is empty");
+            faults.add(value.place(), file + " " + SecretPlaceholders.NOT_A_SECRET);
+            return Found.NONE;
         } catch (NoSuchFileException _) {
             return new Found(Optional.empty(), "there is no " + file);
         } catch (IOException e) {

@@ -65,6 +65,11 @@ record YamlValue(String file, Node node) {
         return node instanceof ScalarNode && node.getTag().equals(Tag.NULL);
     }
 
+    /// True for a tag such as `!vault` or `!env`, which only another program can resolve.
+    boolean hasLocalTag() {
+        return node.getTag().getValue().startsWith("!");
+    }
+
     /// Empty if it is a list, a mapping or nothing.
     Optional<String> text() {
         return node instanceof ScalarNode scalar && !isNothing() ? Optional.of(scalar.getValue()) : Optional.empty();

@@ -2,6 +2,7 @@
 package io.trijet.tools.cli;
 
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.access.SecretPlaceholders;
 import io.trijet.protocol.access.SuperUserFile;
 import io.trijet.protocol.body.UserAccount;
 import io.trijet.protocol.body.UserInfo;
@@ -97,7 +98,9 @@ public final class UserCommand {
                 return HexFormat.of().formatHex(drawn);
             }
             try {
-                return Files.readString(file.get()).strip();
+                var secret = Files.readString(file.get()).strip();
+                if (!SecretPlaceholders.isPlaceholder(secret)) return secret;
+                throw new Failure(ExitCode.USAGE, file.get() + " " + SecretPlaceholders.NOT_A_SECRET, "");
             } catch (IOException e) {
                 throw new Failure(ExitCode.USAGE, "the secret cannot be read: " + e, "--secret-file FILE", e);
             }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Reading of files: what they may say, and where an error is said to be.
 final class ClusterFilesTest {
@@ -120,6 +121,40 @@ final class ClusterFilesTest {
         var again = write("again.yml", "topics:\n  b-orders: {}\n");
         assertThatThrownBy(() -> read(again, directory.resolve("team-b.yml")))
                 .hasMessageContaining("team-b.yml:1:11: 'b-orders' is also at " + again + ":2:3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "$LOGS_SECRET",
+                "$logs",
+                "${LOGS_SECRET:-x}",
+                "x-${LOGS_SECRET}",
+                "${LOGS_SECRET",
+                "'{{ vault_secret }}'",
+                "'${{ secrets.LOGS }}'",
+                "$(cat secret)",
+                "'%LOGS_SECRET%'",
+                "<%= @secret %>",
+                "<your secret>",
+                "ENC[AES256_GCM,data:abc]",
+                "!env LOGS_SECRET"
+            })
+    void a_variable_or_template_is_not_taken_as_the_secret(String written) {
+        assertThatThrownBy(() -> read("users:\n  u:\n    secret: " + written + "\n"))
+                .hasMessageContaining("3:13")
+                .hasMessageContaining("placeholder");
+    }
+
+    @Test
+    void a_template_in_the_file_of_a_secret_is_rejected_and_other_odd_secrets_are_not() throws Exception {
+        var file = write("cluster.yaml", "users: { a: { secret-file: a.secret }, b: { secret: 'pa$$w{rd%' } }");
+        write("a.secret", "{{ vault_secret }}\n");
+        assertThatThrownBy(() -> read(file)).hasMessageContaining("placeholder");
+
+        write("a.secret", "$uperSecret\n");
+        assertThat(user(read(file).users(), "a").secret()).contains("$uperSecret");
+        assertThat(user(read(file).users(), "b").secret()).contains("pa$$w{rd%");
     }
 
     @Test

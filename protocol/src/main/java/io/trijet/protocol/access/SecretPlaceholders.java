@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol.access;
+
+import java.util.regex.Pattern;
+
+/// Recognises variables and template expressions that stand where a secret was meant to be. Pure.
+///
+/// Such a text is usually in a repository for everyone to read, so it must not become a password. Error messages never
+/// quote the text: it may be a real secret after all.
+public final class SecretPlaceholders {
+    /// Ends the error message about a file.
+    public static final String NOT_A_SECRET =
+            "holds a placeholder (a variable or template expression) instead of a secret: write the secret itself";
+
+    /// Shells and Compose; Jinja, Go templates and GitHub Actions; ERB and Ruby; SOPS and Ansible Vault.
+    private static final String EXPRESSION = "\\$\\{[A-Za-z_].*|\\$\\([A-Za-z_<].*\\)|\\$?\\{\\{.*}}|\\{%.*%}|<%.*%>"
+            + "|#\\{\\w.*}|ENC\\[.*]|\\$ANSIBLE_VAULT;.*";
+
+    private static final Pattern WHOLE =
+            Pattern.compile("(?s)" + EXPRESSION + "|\\$[A-Z_][A-Z0-9_]*|%[A-Z_][A-Z0-9_]*%|<[A-Za-z][\\w -]*>");
+    private static final Pattern PART = Pattern.compile("(?s)" + EXPRESSION + "|\\A\\$[A-Za-z_]\\w*\\z");
+
+    private SecretPlaceholders() {}
+
+    /// True if the whole text is a placeholder. For files that hold one secret, which may contain any character.
+    public static boolean isPlaceholder(String secret) {
+        return WHOLE.matcher(secret.strip()).matches();
+    }
+
+    /// True if any part of the text looks like a placeholder. For secrets that people write into a document.
+    public static boolean hasPlaceholder(String secret) {
+        return isPlaceholder(secret) || PART.matcher(secret.strip()).find();
+    }
+}
