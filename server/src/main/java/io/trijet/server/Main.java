@@ -57,8 +57,17 @@ public final class Main {
             return exitFor(e);
         }
         return new CommandLine(new Main())
+                .setParameterExceptionHandler((e, _) -> showUsage(e))
                 .setExecutionExceptionHandler((e, _, _) -> exitFor(e))
                 .execute(arguments);
+    }
+
+    /// The library would suggest what is spelled most alike, even a command or an option that destroys data.
+    private static int showUsage(CommandLine.ParameterException e) {
+        var line = e.getCommandLine();
+        line.getErr().println(e.getMessage());
+        line.usage(line.getErr());
+        return CommandLine.ExitCode.USAGE;
     }
 
     private static int exitFor(Exception e) {

@@ -46,6 +46,21 @@ final class MainTest {
         assertThat(out.toString()).contains("Usage: trijet " + command);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"topic describe x", "group reset g", "user delet u", "promote n1 --accept", "remove"})
+    void a_typing_error_gets_the_usage_and_no_guess(String line) {
+        assertThat(run(line.split(" ", -1))).isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString()).contains("Usage: trijet").doesNotContain("Did you mean", "Possible solutions");
+    }
+
+    @Test
+    void a_placeholder_in_a_file_is_not_given_to_a_user(@TempDir Path directory) throws Exception {
+        var file = Files.writeString(directory.resolve("secret"), "${ANN_SECRET}\n");
+        assertThat(run("user", "create", "ann", "--secret-file=" + file, "--namesrv=127.0.0.1:" + closedPort()))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString()).contains("placeholder");
+    }
+
     @Test
     void what_begins_with_an_at_sign_is_no_file_of_arguments(@TempDir Path directory) throws Exception {
         var text = "@" + Files.writeString(directory.resolve("hello"), "something else --count=3");

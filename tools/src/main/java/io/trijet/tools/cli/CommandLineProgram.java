@@ -34,7 +34,16 @@ public final class CommandLineProgram {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 // A body, a key or a tag may begin with an @: it is no file with further arguments.
                 .setExpandAtFiles(false)
+                .setParameterExceptionHandler((e, _) -> showUsage(e))
                 .setExecutionExceptionHandler((e, line, result) -> explain(e, line));
+    }
+
+    /// The library would suggest what is spelled most alike, which is `topic delete` for `topic describe`.
+    private static int showUsage(CommandLine.ParameterException e) {
+        var line = e.getCommandLine();
+        line.getErr().println(PlainLine.linesOf(String.valueOf(e.getMessage())));
+        line.usage(line.getErr());
+        return ExitCode.USAGE;
     }
 
     private static int explain(Exception e, CommandLine line) {
