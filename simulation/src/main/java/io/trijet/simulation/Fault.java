@@ -68,7 +68,11 @@ enum Fault {
     /// The cluster was formed with fewer members than it has now, and an operator changes who votes.
     CHANGE_VOTERS,
     /// The cluster was formed without its last shard, which an operator adds.
-    ADD_SHARD;
+    ADD_SHARD,
+    /// An operator takes backups, of which many are interrupted, and in the end restores one into a new cluster.
+    BACKUP,
+    /// A second cluster is formed with the same configuration and the same archive, where there is one.
+    SECOND_CLUSTER;
 
     /// True if the damage is only found by the scrubber or a reader.
     boolean isLatent() {
@@ -77,7 +81,7 @@ enum Fault {
 
     /// True if version 0.1.0 does not notice it, or cannot do it.
     boolean needsNewVersion() {
-        return this == OLD_COPY || this == CHANGE_VOTERS || this == ADD_SHARD;
+        return this == OLD_COPY || this == CHANGE_VOTERS || this == ADD_SHARD || this == SECOND_CLUSTER;
     }
 
     /// True if a single voter could lose for ever what only it had.
@@ -96,8 +100,18 @@ enum Fault {
             case WIPE, CHANGE_VOTERS, ADD_SHARD -> mode == ReplicationMode.RAFT && keepsPages;
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
             case CUT, ISOLATE, RESET, STAY_AWAY, OLD_CONFIG, PROMOTE -> mode != ReplicationMode.SINGLE;
-            case KILL, LEAVE, PAUSE, STARVE, DISK_STALL, DISK_HANG, CLOCK_JUMP, WRONG_CLOCK, ARCHIVE_DOWN, UPGRADE ->
-                true;
+            case KILL,
+                    LEAVE,
+                    PAUSE,
+                    STARVE,
+                    DISK_STALL,
+                    DISK_HANG,
+                    CLOCK_JUMP,
+                    WRONG_CLOCK,
+                    ARCHIVE_DOWN,
+                    UPGRADE,
+                    BACKUP,
+                    SECOND_CLUSTER -> true;
         };
     }
 }

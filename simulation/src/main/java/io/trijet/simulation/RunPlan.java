@@ -67,6 +67,35 @@ record RunPlan(
         return faults.contains(Fault.ADD_SHARD) ? shards - 1 : shards;
     }
 
+    /// The plan of another cluster of the run, which has the same settings and no faults.
+    RunPlan calm(int itsNodes, int itsShards) {
+        return new RunPlan(
+                mode,
+                flush,
+                itsNodes,
+                itsShards,
+                segmentBytes,
+                queues,
+                1,
+                0,
+                maxBodyBytes,
+                pauseNanos,
+                0,
+                meanCalmNanos,
+                false,
+                false,
+                false,
+                keeping,
+                LinkQuality.PERFECT,
+                LinkQuality.PERFECT,
+                Set.of());
+    }
+
+    /// The fewest nodes that a cluster in this mode can have.
+    int fewestNodes() {
+        return mode == ReplicationMode.SYNC ? 2 : 1;
+    }
+
     /// Draws everything first and then applies the overrides.
     static RunPlan draw(World world, RunOptions choice) {
         var chance = world.random("plan");
@@ -77,7 +106,9 @@ record RunPlan(
         boolean mayNotForce = choice.with().stream().allMatch(fault -> fault.fits(chosen, FlushMode.ASYNC));
         var flush = chance.nextInt(6) == 0 && mayNotForce ? FlushMode.ASYNC : FlushMode.SYNC;
         var keeping = world.random("keeping");
-        boolean isShort = keeping.nextInt(3) > 0;
+        // A second cluster meets the first one in the archive.
+        boolean needsArchive = choice.with().contains(Fault.SECOND_CLUSTER);
+        boolean isShort = keeping.nextInt(3) > 0 || needsArchive;
         var faults = faults(world, chosen, flush, isShort, choice);
         boolean isSmall = usualNodes < 5 && !faults.contains(Fault.CHANGE_VOTERS);
         int nodes = choice.nodes().orElseGet(() -> isSmall ? usualNodes : largerCluster(world));
@@ -85,6 +116,7 @@ record RunPlan(
         int size = chance.nextInt(3);
         long segmentBytes = isShort ? MIN_SHORT_SEGMENT << (size % 2) : (2 * MIN_SHORT_SEGMENT) << size;
         var retention = RetentionPlan.draw(keeping, isShort, segmentBytes);
+        if (needsArchive && !retention.isTopicKept()) retention = retention.keepingTopic(RetentionPlan.ALL);
         return new RunPlan(
                 chosen,
                 flush,
@@ -163,6 +195,8 @@ record RunPlan(
         if (world.random("upgrade").nextBoolean()) chosen.remove(Fault.UPGRADE);
         if (world.random("voters").nextBoolean()) chosen.remove(Fault.CHANGE_VOTERS);
         if (world.random("added").nextInt(3) > 0) chosen.remove(Fault.ADD_SHARD);
+        if (world.random("backups").nextBoolean()) chosen.remove(Fault.BACKUP);
+        if (world.random("second").nextBoolean()) chosen.remove(Fault.SECOND_CLUSTER);
         for (var fault : choice.with()) if (fault.fits(mode, flush)) chosen.add(fault);
         if (choice.with().stream().anyMatch(Fault::needsNewVersion)) chosen.remove(Fault.UPGRADE);
         chosen.removeAll(choice.without());

@@ -56,32 +56,44 @@ final class SimulatedCluster {
     private final World world;
     private final RunPlan plan;
     private final SimulatedNetwork network;
-    private final Optional<SimulatedArchive> archive;
+    private final ClusterSite site;
     private final List<SimulatedMember> members;
     private final Consumer<Violation> violated;
     private final Situations situations;
 
     SimulatedCluster(World world, RunPlan plan, Situations situations, Consumer<Violation> violated) {
+        this(
+                world,
+                plan,
+                new ClusterSite('n', "simulated-" + world.seed(), SharedArchive.draw(world, plan, violated)),
+                situations,
+                violated);
+    }
+
+    private SimulatedCluster(
+            World world, RunPlan plan, ClusterSite site, Situations situations, Consumer<Violation> violated) {
+        this.site = site;
         this.world = world;
         this.plan = plan;
         this.situations = situations;
         this.violated = violated;
         network = new SimulatedNetwork(world);
         network.brokenByCut(world.random("cuts").nextDouble());
-        archive = archive();
         var clocks = world.random("clocks");
         // From a page cache at 1 GB/s to a network disk at 8 MB/s.
         long readNanosPerKib = 1_000L << world.random("reading").nextInt(8);
         var machines = new ArrayList<SimulatedMember>();
         for (int number = 0; number < plan.nodes(); number++) {
-            var id = new NodeId("n" + number);
+            var id = site.node(number);
             var clock = new VirtualClock(world, clocks.nextLong(1L << 40), clocks.nextLong(400) - 200);
             boolean isWrong = plan.faults().contains(Fault.WRONG_CLOCK) && number < WrongClocks.most(plan);
             if (isWrong) WrongClocks.set(clock, world.random("wrong clock " + number));
             var machine = new SimulatedNode(world, network, id, clock);
             machine.disk().forceTakes(20_000L << clocks.nextInt(4), 200_000L << clocks.nextInt(5));
             machine.disk().readTakes(readNanosPerKib);
-            archive.ifPresent(machine::archive);
+            site.archive()
+                    .ifPresent(archive ->
+                            machine.archive(archive.of(String.valueOf(site.letter()), SharedArchive.grace(plan))));
             var member = new SimulatedMember(world, machine, () -> config(id), this::known, this::ended);
             member.isAbsent(number >= plan.initialMembers());
             machines.add(member);
@@ -89,17 +101,18 @@ final class SimulatedCluster {
         members = List.copyOf(machines);
     }
 
-    /// In half of the seeds whose topics are kept longer, the oldest messages go to an archive.
-    private Optional<SimulatedArchive> archive() {
-        var chance = world.random("archives");
-        if (!plan.keeping().isTopicKept() || chance.nextBoolean()) return Optional.empty();
-        var storage = new SimulatedArchive(world);
-        storage.wearOut(RunPlan.MILLI << chance.nextInt(10), chance.nextInt(3) * 0.1);
-        return Optional.of(storage);
+    /// Another cluster of the run, on machines and a network of its own, with the same archive.
+    SimulatedCluster another(char letter, String clusterId, RunPlan its) {
+        return new SimulatedCluster(
+                world, its, new ClusterSite(letter, clusterId, site.archive()), situations, violated);
+    }
+
+    String clusterId() {
+        return site.clusterId();
     }
 
     Optional<SimulatedArchive> theArchive() {
-        return archive;
+        return site.archive().map(SharedArchive::storage);
     }
 
     /// Gives the links between members the planned bad quality.
@@ -110,16 +123,23 @@ final class SimulatedCluster {
 
     /// Formats every machine's disk as an initial member of the cluster, as `trijet up` does.
     void format() throws IOException {
-        SortedMap<NodeId, String> directoryIds = new TreeMap<>();
+        var directoryIds = new ArrayList<String>();
         for (var member : members) {
             var environment = member.machine().start();
-            var lane = member.machine().lane(SHARD);
-            var directoryId = new String[1];
-            lane.run(() -> directoryId[0] = orFail(() -> BrokerNode.format(member.config(), environment)));
-            if (directoryIds.size() < plan.initialMembers()) directoryIds.put(member.id(), directoryId[0]);
+            member.machine()
+                    .lane(SHARD)
+                    .run(() -> directoryIds.add(orFail(() -> BrokerNode.format(member.config(), environment))));
         }
+        form(directoryIds);
+    }
+
+    /// Lets every member know the ids of the initial members' directories, which are in the order of the members.
+    void form(List<String> formatted) throws IOException {
+        var directoryIds = new TreeMap<NodeId, String>();
+        for (int number = 0; number < plan.initialMembers(); number++)
+            directoryIds.put(members.get(number).id(), formatted.get(number));
         for (var member : members) {
-            InitialMembers.write(member.machine().disk(), (TreeMap<NodeId, String>) directoryIds);
+            InitialMembers.write(member.machine().disk(), directoryIds);
             if (plan.faults().contains(Fault.UPGRADE)) {
                 FeatureLevel.begin(member.machine().disk(), FeatureLevel.FIRST);
                 member.isOld(true);
@@ -310,12 +330,12 @@ final class SimulatedCluster {
     private NodeConfig config(NodeId self) {
         var own = member(number(self));
         var listed = IntStream.range(0, plan.initialMembers())
-                .mapToObj(SimulatedCluster::member)
+                .mapToObj(this::member)
                 .collect(Collectors.toCollection(ArrayList::new));
         if (!listed.contains(own)) listed.add(own);
         return new NodeConfig(
                 CLUSTER,
-                "simulated-" + world.seed(),
+                site.clusterId(),
                 self,
                 listed,
                 initialShards(),
@@ -324,9 +344,9 @@ final class SimulatedCluster {
                 addresses(own.broker()));
     }
 
-    private static NodeConfig.Member member(int number) {
+    private NodeConfig.Member member(int number) {
         var host = "10.0.0." + (number + 1);
-        return new NodeConfig.Member(new NodeId("n" + number), new Address(host, PORT), new Address(host, 9_876));
+        return new NodeConfig.Member(site.node(number), new Address(host, PORT), new Address(host, 9_876));
     }
 
     private static int number(NodeId node) {
@@ -345,6 +365,7 @@ final class SimulatedCluster {
         var limits = usual.limits()
                 .with(Limit.MAX_PENDING_TRANSACTIONS, 1000)
                 .with(Limit.REPAIR_AFTER, REPAIR_AFTER)
+                .with(Limit.ARCHIVE_GRACE, SharedArchive.grace(plan))
                 // The plan says which shards there are.
                 .with(Limit.ADD_BROKER_NAMES_AFTER, Duration.ofDays(1));
         var keeping = plan.keeping();

@@ -48,6 +48,8 @@ final class SimulationRun {
     private final Convergence convergence;
     private final SimulatedLoad load;
     private final FaultInjector faults;
+    private final SimulatedBackups backups;
+    private final SecondCluster second;
     private Optional<RunSummary> summary = Optional.empty();
     private long recoveries;
 
@@ -64,6 +66,8 @@ final class SimulationRun {
         convergence = new Convergence(cluster);
         load = new SimulatedLoad(cluster, demands);
         faults = new FaultInjector(cluster, operator, load.machines());
+        backups = new SimulatedBackups(cluster, this::violated);
+        second = new SecondCluster(cluster, this::violated);
     }
 
     static RunResult of(long seed, RunOptions choice) {
@@ -107,11 +111,27 @@ final class SimulationRun {
         voterChanges.start();
         addition.start();
         fifo.start();
-        world.runFor(plan.faultNanos());
+        runFaults();
         faults.repair();
         recover();
+        backups.finish();
         settle();
         judge();
+        // Outside of raft a leader that was replaced may not know it, and confirms an old end.
+        boolean isBinding = promise().acknowledgedSurvives() && !operator.hasPromoted();
+        backups.restore(load.history(), isBinding);
+    }
+
+    /// Commands wait for their work, so they run here and not in an event.
+    private void runFaults() throws IOException {
+        long began = world.nanos();
+        var delay = second.delayNanos();
+        if (delay.isPresent()) {
+            backups.runUntil(began + delay.getAsLong());
+            second.form();
+        }
+        backups.runUntil(began + plan.faultNanos());
+        second.stopLoad();
     }
 
     private void form() throws IOException {
@@ -176,6 +196,7 @@ final class SimulationRun {
         // Most of what is archived is so by now. After a failure nobody asks for a while.
         cluster.theArchive().ifPresent(SimulatedArchive::heal);
         if (cluster.theArchive().isPresent()) world.runFor(ARCHIVE_NANOS);
+        second.check();
         var contents = new FinalContents(cluster);
         contents.pull(load.queues(), demands, this::violated);
         // During the read another member may have become leader and begun a term.

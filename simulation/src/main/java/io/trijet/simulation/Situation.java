@@ -65,6 +65,15 @@ enum Situation {
     SHARD_ADDED(In.RAFT),
     COPY_GIVEN_UP(In.RAFT),
     DISK_WIPED(In.RAFT),
+    BACKUP_COMPLETED,
+    BACKUP_INTERRUPTED,
+    /// Retention deleted what follows a backup, which then needs an empty directory.
+    BACKUP_REJECTED,
+    RESTORE_INTERRUPTED,
+    RESTORED,
+    /// The restored backup had messages that outlived the log.
+    RESTORED_WITH_KEPT,
+    SECOND_CLUSTER_FORMED,
     OLDER_COPY_RESTORED(In.SYNC_AND_RAFT),
     SEND_ACKNOWLEDGED,
     SEND_STORED_ONLY(In.SYNC),
@@ -109,6 +118,7 @@ enum Situation {
     /// A replica let go of messages that the archive has, and they were read from there.
     MESSAGES_ARCHIVED(StorageMetric.ARCHIVED_FILES_REPLACED),
     ARCHIVE_READ(StorageMetric.ARCHIVE_BYTES_FETCHED),
+    ARCHIVE_OBJECT_DELETED(BrokerMetric.ARCHIVE_FILES_DELETED),
     ARCHIVE_FAILED(BrokerMetric.ARCHIVE_STORES_FAILED),
     /// A new replica got what others keep besides their logs.
     KEPT_MESSAGES_TAKEN(In.SYNC_AND_RAFT, ReplicationMetric.KEPT_FILES_TAKEN),

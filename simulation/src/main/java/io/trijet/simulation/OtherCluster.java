@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.simulation.checker.ClientCall;
+import io.trijet.simulation.checker.ClientHistory;
+import io.trijet.simulation.checker.QueueId;
+import io.trijet.simulation.checker.ReplicaContents;
+import io.trijet.simulation.checker.ServesWhatItOwes;
+import io.trijet.simulation.checker.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// A cluster besides the one that a run breaks: one that is restored from its backup, or formed with its
+/// configuration. It gets a producer, and must serve what it owes.
+final class OtherCluster {
+    private static final long PATIENCE_NANOS = 120 * RunPlan.SECOND;
+
+    private final SimulatedCluster cluster;
+    private final String name;
+    private final Consumer<Violation> violated;
+    private final Demands demands;
+    private final ClientHistory history = new ClientHistory();
+    private final SimulatedProducer producer;
+    private int clients;
+
+    /// `name` is that of the cluster in violations.
+    OtherCluster(SimulatedCluster cluster, String name, Consumer<Violation> violated) {
+        this.cluster = cluster;
+        this.name = name;
+        this.violated = violated;
+        demands = new Demands(cluster);
+        producer = new SimulatedProducer(client(), SimulatedLoad.TOPIC, history);
+    }
+
+    private SimulatedClient client() {
+        return new SimulatedClient(cluster, new NodeId(name + clients++));
+    }
+
+    /// Starts the formatted nodes, and waits for leaders.
+    void start() {
+        cluster.start();
+        new SimulatedOperator(cluster).start();
+        demands.demand("the " + name + " cluster forms", PATIENCE_NANOS, cluster::isLed);
+    }
+
+    /// Creates what the cluster lacks of the topic, and begins to send.
+    void startLoad() {
+        var plan = cluster.plan();
+        var setup = new TopicSetup(
+                client(),
+                List.of(SimulatedLoad.TOPIC),
+                plan.keeping().topicAttributes(),
+                plan.queues(),
+                Stream.of(GroupConfig.named("readers")));
+        setup.start();
+        demands.demand("the " + name + " cluster gets its topic", PATIENCE_NANOS, setup::isDone);
+        producer.start();
+        demands.demand("the " + name + " cluster acknowledges", PATIENCE_NANOS, () -> producer.acknowledged() > 0);
+    }
+
+    void stopLoad() {
+        producer.stop();
+        demands.demand("the producer of the " + name + " cluster finishes", PATIENCE_NANOS, producer::isIdle);
+    }
+
+    /// Reads every replica. It must have these messages of a backup, and all that the cluster has acknowledged.
+    void check(List<ClientCall.Send> inherited) {
+        demands.demand(
+                "the replicas of the " + name + " cluster become equal",
+                PATIENCE_NANOS,
+                new Convergence(cluster)::logsEndTogether);
+        var owed = Stream.concat(inherited.stream(), history.acknowledged()).toList();
+        var queues = owed.stream().map(ClientCall.Send::queue).distinct().toList();
+        var keeping = cluster.plan().keeping();
+        boolean isDeleting = keeping.isTopicKept() ? keeping.isTopicSized() : keeping.isShort();
+        var check = "the " + name + " cluster serves what it owes";
+        for (var member : cluster.members())
+            ServesWhatItOwes.check(
+                    owed, read(member, queues, check), isDeleting, what -> violated.accept(new Violation(check, what)));
+    }
+
+    private ReplicaContents read(SimulatedMember member, List<QueueId> queues, String check) {
+        var reader = client();
+        var served = new ReplicaContents(member.id().name());
+        var outcomes = new ArrayList<String>();
+        for (var queue : queues) new QueueReader(reader, member, queue, served, outcomes::add).start();
+        demands.demand(check, PATIENCE_NANOS, () -> outcomes.size() == queues.size());
+        for (var why : outcomes) if (!why.isEmpty()) violated.accept(new Violation(check, why));
+        return served;
+    }
+
+    void stop() {
+        for (var member : cluster.members()) {
+            member.holdDown();
+            member.machine().kill();
+        }
+    }
+}

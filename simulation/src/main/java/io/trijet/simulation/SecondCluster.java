@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.simulation.checker.Violation;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/// A cluster that is formed anew with the configuration of the run's cluster, and so with its id and its folder in the
+/// archive, while that one runs: staging beside production, or an empty cluster after a disaster. Neither may harm the
+/// other's objects.
+final class SecondCluster {
+    private final SimulatedCluster first;
+    private final Consumer<Violation> violated;
+    private Optional<OtherCluster> second = Optional.empty();
+
+    SecondCluster(SimulatedCluster first, Consumer<Violation> violated) {
+        this.first = first;
+        this.violated = violated;
+    }
+
+    /// After how long it is formed; empty if the run has none.
+    OptionalLong delayNanos() {
+        var plan = first.plan();
+        if (!plan.faults().contains(Fault.SECOND_CLUSTER) || first.theArchive().isEmpty()) return OptionalLong.empty();
+        return OptionalLong.of(first.world().random("second cluster").nextLong(1 + plan.faultNanos() * 2 / 3));
+    }
+
+    void form() throws IOException {
+        var cluster = first.another(
+                's', first.clusterId(), first.plan().calm(first.plan().fewestNodes(), 1));
+        cluster.format();
+        var other = new OtherCluster(cluster, "second", violated);
+        second = Optional.of(other);
+        other.start();
+        other.startLoad();
+        first.situations().met(Situation.SECOND_CLUSTER_FORMED);
+    }
+
+    void stopLoad() {
+        second.ifPresent(OtherCluster::stopLoad);
+    }
+
+    /// Once the archive works.
+    void check() {
+        second.ifPresent(other -> {
+            other.check(List.of());
+            other.stop();
+        });
+    }
+}

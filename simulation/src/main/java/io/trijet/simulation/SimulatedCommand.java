@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.broker.backup.BackupRejectedException;
+import io.trijet.broker.backup.LogThread;
+import io.trijet.environment.Environment;
+import io.trijet.world.NodeDied;
+import io.trijet.world.SimulatedNode;
+import io.trijet.world.World;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.random.RandomGenerator;
+
+/// Runs a command that waits for its work, such as `backup` or `restore`, as a process on a simulated machine. The
+/// world goes on while it waits, so it must be called from outside the world's events.
+final class SimulatedCommand {
+    private static final long LONGEST_NANOS = 3_600 * RunPlan.SECOND;
+
+    /// The command's work.
+    interface Work<T> {
+        T run(Environment environment, LogThread thread) throws BackupRejectedException, IOException;
+    }
+
+    private SimulatedCommand() {}
+
+    /// Lets the machine's next process be killed, or lose power, in one of its first `calls` disk calls.
+    static void doom(SimulatedNode machine, int calls, RandomGenerator chance) {
+        machine.disk()
+                .faults()
+                .crashAtCall(chance.nextInt(calls), chance.nextBoolean() ? machine::kill : machine::cutPower);
+    }
+
+    /// Empty if the process died.
+    static <T> Optional<T> run(World world, SimulatedNode machine, Work<T> work)
+            throws BackupRejectedException, IOException {
+        var environment = machine.start();
+        LogThread.Waiting waiting = answer -> {
+            world.runUntil(() -> answer.isDone() || !machine.isUp(), LONGEST_NANOS);
+            if (!machine.isUp()) throw new CompletionException(new IOException("the process has ended"));
+            assert answer.isDone() : "a command waits for ever";
+        };
+        try (var thread = new LogThread(machine.lane("logs"), machine.clock(), machine.meter(), waiting, () -> {})) {
+            return Optional.of(work.run(environment, thread));
+        } catch (BackupRejectedException | IOException | RuntimeException | NodeDied e) {
+            if (machine.isUp()) throw e;
+            return Optional.empty();
+        } finally {
+            machine.disk().faults().clear();
+            machine.kill();
+        }
+    }
+}
