@@ -46,6 +46,22 @@ final class AgeOfMessagesTest {
         assertThat(deletedBytes(world, nodes)).isEqualTo(3 << 20);
     }
 
+    /// The older of the two checkpoints lies in the first segment, and no later write replaces it.
+    @ParameterizedTest
+    @EnumSource(names = {"SINGLE", "RAFT"})
+    void an_idle_log_is_deleted_although_an_early_checkpoint_was_taken(ReplicationMode mode) {
+        int nodes = mode == ReplicationMode.SINGLE ? 1 : 3;
+        var limits = new Retention.Limits(Duration.ofSeconds(20), Long.MAX_VALUE, 85, 95);
+        var world = ConsumerWorld.configured(mode, nodes, settings -> settings.with(limits));
+        world.createTopic("T", 1);
+        world.world.runFor(7 * SECOND);
+        for (int i = 0; i < 40; i++) world.send("T", 0, BODY);
+
+        world.world.runFor(70 * SECOND);
+
+        assertThat(deletedBytes(world, nodes)).isEqualTo(3 << 20);
+    }
+
     @Test
     void a_leader_that_starts_with_its_clock_ahead_deletes_nothing_fresh() {
         var world = keeping(ReplicationMode.RAFT, 3, Duration.ofHours(1));

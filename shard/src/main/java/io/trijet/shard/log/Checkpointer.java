@@ -56,7 +56,11 @@ public final class Checkpointer {
         long bytes = position - lastPosition;
         boolean isOld =
                 context.clock().nanos() - lastNanos >= context.config().limits().get(Limit.CHECKPOINT_INTERVAL);
-        if (bytes >= context.config().limits().get(Limit.CHECKPOINT_LOG_BYTES) || (bytes > 0 && isOld)) begin(position);
+        // The log is kept from the older of two checkpoints on. When nothing more is written, a second one at the
+        // same position takes its place.
+        boolean holdsTheLog = sources.checkpoints.durablePosition() < position;
+        if (bytes >= context.config().limits().get(Limit.CHECKPOINT_LOG_BYTES) || (isOld && (bytes > 0 || holdsTheLog)))
+            begin(position);
     }
 
     /// There is no state until it is replaced: an empty one must not be taken for what the log says.
