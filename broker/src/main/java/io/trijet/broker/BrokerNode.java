@@ -10,6 +10,7 @@ import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.UnservedMessages;
 import io.trijet.broker.member.DiskReports;
 import io.trijet.broker.member.NodeListRule;
+import io.trijet.broker.node.ClusterState;
 import io.trijet.broker.node.KnownNodes;
 import io.trijet.broker.node.NodeDirectory;
 import io.trijet.broker.node.NodeParts;
@@ -44,7 +45,6 @@ import io.trijet.shard.quota.Quotas;
 import io.trijet.shard.route.OperatorRequests;
 import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.Catalog;
-import io.trijet.shard.state.SharedCatalog;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptAnswer;
@@ -74,9 +74,8 @@ public final class BrokerNode implements AutoCloseable {
     private final FailureDetector detector;
     private final AdmissionControl admission;
     private final AccessControl access;
-    private final SharedCatalog catalog;
+    private final ClusterState cluster;
     private final KnownNodes nodes;
-    private final DiskReports disks;
     private final ShardLeaders leads;
     private final NodeClock clock;
     private final OperatorRequests requests;
@@ -112,7 +111,6 @@ public final class BrokerNode implements AutoCloseable {
         detector = new FailureDetector(membership, config.settings().detector(), environment);
         var node = NodeParts.of(config, clock, detector);
         nodes = node.cluster().nodes();
-        disks = node.cluster().disks();
         nodes.begin(initialMembers.keySet());
         admission = new AdmissionControl(config, detector, environment, this::voting);
         replicas = new NodeReplicas(node, directory, membership, opener);
@@ -121,7 +119,7 @@ public final class BrokerNode implements AutoCloseable {
         quotas = node.requests().quotas();
         forwarder = node.requests().forwarder();
         access = node.cluster().access();
-        catalog = node.cluster().catalog();
+        cluster = node.cluster();
         leads = node.routes().leads();
         var first = environment.lanes().apply(config.shards().getFirst());
         requests = new OperatorRequests(config, router, forwarder, node.routes().addresses(), first);
@@ -267,7 +265,7 @@ public final class BrokerNode implements AutoCloseable {
 
     /// What the nodes last told of their disks.
     public DiskReports disks() {
-        return disks;
+        return cluster.disks();
     }
 
     /// The list of nodes that was heard last.
@@ -298,7 +296,7 @@ public final class BrokerNode implements AutoCloseable {
 
     /// The cluster's topics and groups, as far as they are safe and known here.
     public Catalog catalog() {
-        return catalog.shown();
+        return cluster.catalog().shown();
     }
 
     /// The last picture that was taken, at most half a second ago.
@@ -330,9 +328,9 @@ public final class BrokerNode implements AutoCloseable {
 
     /// What is wrong with this node that does not keep it from serving, each with what to do. Any thread.
     public List<String> warnings() {
-        return Stream.of(clock.trouble(), nodes.trouble(), newShards.trouble())
-                .flatMap(Optional::stream)
-                .toList();
+        var troubles =
+                Stream.of(clock.trouble(), nodes.trouble(), newShards.trouble()).flatMap(Optional::stream);
+        return Stream.concat(troubles, cluster.retention().warnings().stream()).toList();
     }
 
     /// An operator says that this node's wall clock is right. The reason why that is refused comes on a lane;

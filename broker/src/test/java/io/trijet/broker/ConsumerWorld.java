@@ -25,6 +25,7 @@ import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.BrokerLimits;
+import io.trijet.shard.config.LiveSettings;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.StorageConfig;
 import io.trijet.world.OlderMember;
@@ -59,7 +60,7 @@ public final class ConsumerWorld {
     /// One machine and the process on it.
     public final class Node {
         public final SimulatedNode machine;
-        public final NodeConfig config;
+        public NodeConfig config;
         private @Nullable BrokerNode broker;
         /// It runs version 0.1.0, as far as the others can tell.
         public boolean isOld;
@@ -99,6 +100,21 @@ public final class ConsumerWorld {
                 }
             });
             world.runFor(100 * MILLI);
+        }
+
+        /// Changes the node's configuration file and restarts it.
+        public void restartWith(UnaryOperator<NodeConfig.Settings> change) {
+            kill();
+            config = new NodeConfig(
+                    config.cluster(),
+                    config.clusterId(),
+                    config.self(),
+                    config.members(),
+                    config.shards(),
+                    config.mode(),
+                    new LiveSettings(change.apply(config.live().first()), new TestSettings()),
+                    List.of());
+            start();
         }
 
         /// The process dies; what it forced is on the disk.

@@ -11,6 +11,7 @@ import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.replication.ReplicationConfig;
+import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.NodeConfig;
@@ -167,9 +168,10 @@ class HalfMessagesOnDiskTest {
     @Test
     void a_replica_that_begins_from_a_checkpoint_can_decide() {
         cluster = new TestCluster(ReplicationMode.ASYNC, 2, HalfMessagesOnDiskTest::keepingLittle);
-        cluster.node(0).start();
-        cluster.until(() ->
-                cluster.node(0).broker().view().serving() && cluster.node(0).leads(0));
+        // Nothing is deleted while a node's retention has never been known.
+        cluster.start();
+        cluster.pass(Duration.ofSeconds(2));
+        cluster.node(1).kill();
         var first = client(0);
         fill(first, 40);
         var sent = sendHalf(first, "half");
@@ -182,6 +184,8 @@ class HalfMessagesOnDiskTest {
         cluster.until(() -> cluster.node(1).broker().view().serving()
                 && cluster.node(1).group().replication().safeEnd()
                         == cluster.node(0).group().replication().end());
+        assertThat(cluster.node(1).machine.meter().count(ReplicationMetric.RESEEDED))
+                .isOne();
         assertThat(cluster.node(1).group().replication().start()).isPositive();
         cluster.node(0).kill();
         cluster.pass(Duration.ofSeconds(3));

@@ -291,8 +291,10 @@ class ReplicatedBrokerTest {
     @Test
     void a_replica_that_comes_when_the_log_was_cut_begins_from_a_checkpoint_with_the_same_state() {
         cluster = new TestCluster(ReplicationMode.ASYNC, 2, ReplicatedBrokerTest::keepingLittle);
-        cluster.node(0).start();
-        cluster.until(() -> leads(0));
+        // Nothing is deleted while a node's retention has never been known.
+        cluster.start();
+        cluster.pass(Duration.ofSeconds(2));
+        cluster.node(1).kill();
         var client = new TestClient(cluster, cluster.node(0));
         var body = "x".repeat(100_000);
         for (int i = 0; i < 60; i++) client.sendMessage("T", body);
@@ -302,6 +304,8 @@ class ReplicatedBrokerTest {
         cluster.until(() -> cluster.node(1).broker().view().serving());
         settle(1);
 
+        assertThat(cluster.node(1).machine.meter().count(ReplicationMetric.RESEEDED))
+                .isOne();
         var leader = cluster.node(0).group();
         var follower = cluster.node(1).group();
         assertThat(follower.replication().start())

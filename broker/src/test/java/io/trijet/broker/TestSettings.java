@@ -5,14 +5,18 @@ import io.trijet.shard.config.BrokerLimits;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig.Settings;
 import io.trijet.shard.config.SettingsReader;
+import io.trijet.storage.Retention;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Lets simulated nodes change their limits while they run, as plain numbers.
+/// Lets simulated nodes change their limits, and their retention in seconds, while they run, as plain numbers.
 final class TestSettings implements SettingsReader {
+    private static final String RETENTION = "retention";
+
     private static Optional<Limit> limit(String key) {
         return Arrays.stream(Limit.values())
                 .filter(limit -> limit.key().equals(key))
@@ -22,6 +26,7 @@ final class TestSettings implements SettingsReader {
     @Override
     public SortedMap<String, String> checked(Map<String, String> given) {
         given.forEach((key, value) -> {
+            if (key.equals(RETENTION)) return;
             var limit = limit(key(key)).orElseThrow();
             var _ = BrokerLimits.defaults().with(limit, Long.parseLong(value));
         });
@@ -30,6 +35,7 @@ final class TestSettings implements SettingsReader {
 
     @Override
     public String key(String name) {
+        if (name.equals(RETENTION)) return name;
         return limit(name)
                 .map(Limit::key)
                 .orElseThrow(() -> new IllegalArgumentException("unknown key '" + name + "'"));
@@ -44,6 +50,9 @@ final class TestSettings implements SettingsReader {
             var limit = limit(each.getKey());
             if (limit.isPresent()) limits = limits.with(limit.get(), Long.parseLong(each.getValue()));
         }
-        return first.with(limits);
+        var own = first.retention();
+        var keep = all.containsKey(RETENTION) ? Duration.ofSeconds(Long.parseLong(all.get(RETENTION))) : own.keep();
+        return first.with(limits)
+                .with(new Retention.Limits(keep, own.maxBytes(), own.earlyPercent(), own.refusePercent()));
     }
 }

@@ -63,6 +63,11 @@ final class TransferringReplication implements Replication {
     }
 
     @Override
+    public boolean knows(NodeId member, int level) {
+        return inner.knows(member, level);
+    }
+
+    @Override
     public List<String> lacking(int level) {
         return inner.lacking(level);
     }

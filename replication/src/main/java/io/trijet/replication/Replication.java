@@ -61,6 +61,9 @@ public interface Replication extends AutoCloseable {
     /// heard and may be of any version. Empty if nothing does.
     List<String> lacking(int level);
 
+    /// Whether the member, when it was last connected, ran a version that knows this feature level.
+    boolean knows(NodeId member, int level);
+
     /// The data directories that may vote, as far as that is safe, by the numbers of their members; empty texts, or
     /// nothing, where there is none (`raft`).
     List<String> votingDirectories();

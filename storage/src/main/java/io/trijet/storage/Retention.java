@@ -11,7 +11,7 @@ public final class Retention {
 
     /// - `keep`: a segment is deleted once its youngest byte is older.
     /// - `maxBytes`: the log is kept below this size, all but the segment being written.
-    /// - `earlyPercent`: with the disk this full, the oldest segment is deleted whatever its age.
+    /// - `earlyPercent`: with the disk this full, the oldest segment may be deleted whatever its age.
     /// - `refusePercent`: with the disk this full, sends are refused.
     public record Limits(Duration keep, long maxBytes, int earlyPercent, int refusePercent) {
         public static final Limits DEFAULT = new Limits(Duration.ofDays(3), Long.MAX_VALUE, 85, 95);
@@ -32,7 +32,7 @@ public final class Retention {
     /// Fill level of the disk.
     public enum Fullness {
         ROOMY,
-        /// Delete early.
+        /// Early deletion is considered.
         TIGHT,
         /// Refuse sends.
         FULL
@@ -46,15 +46,16 @@ public final class Retention {
     }
 
     /// The position below which the log may be deleted. `needed` is the oldest position that a checkpoint or a
-    /// connected replica still needs: nothing at or above it is deleted. `segments` are oldest first.
+    /// connected replica still needs: nothing at or above it is deleted. `segments` are oldest first. With
+    /// `deletesEarly` the oldest segment is deleted whatever its age.
     ///
     /// A segment is at least as old as any after it, whatever a wrong clock wrote down when it was sealed.
-    public static long deleteBelow(Limits limits, List<SegmentInfo> segments, Fullness fullness, long needed) {
+    public static long deleteBelow(Limits limits, List<SegmentInfo> segments, boolean deletesEarly, long needed) {
         if (segments.isEmpty()) return 0;
         long logEnd = segments.getLast().end();
         long below = segments.getFirst().start();
         long expiredEnd = expiredEnd(limits, segments);
-        boolean early = fullness != Fullness.ROOMY;
+        boolean early = deletesEarly;
         for (var segment : segments) {
             if (!segment.isSealed() || segment.end() > needed) break;
             boolean tooLarge = logEnd - segment.start() > limits.maxBytes();

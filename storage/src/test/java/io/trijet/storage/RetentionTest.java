@@ -23,53 +23,50 @@ final class RetentionTest {
                 new SegmentInfo(300, 340, SegmentInfo.OPEN));
     }
 
-    private static long below(long nowMillis, Fullness fullness, long needed) {
-        return Retention.deleteBelow(LIMITS, segments(nowMillis), fullness, needed);
+    private static long below(long nowMillis, boolean deletesEarly, long needed) {
+        return Retention.deleteBelow(LIMITS, segments(nowMillis), deletesEarly, needed);
     }
 
     @Test
     void a_segment_goes_once_its_youngest_byte_is_too_old() {
-        assertThat(below(1100, Fullness.ROOMY, ALL)).isZero();
-        assertThat(below(1101, Fullness.ROOMY, ALL)).isEqualTo(100);
-        assertThat(below(1300, Fullness.ROOMY, ALL)).isEqualTo(200);
-        assertThat(below(1301, Fullness.ROOMY, ALL)).isEqualTo(300);
+        assertThat(below(1100, false, ALL)).isZero();
+        assertThat(below(1101, false, ALL)).isEqualTo(100);
+        assertThat(below(1300, false, ALL)).isEqualTo(200);
+        assertThat(below(1301, false, ALL)).isEqualTo(300);
     }
 
     @Test
     void the_segment_being_written_stays_whatever_its_age() {
-        assertThat(below(Long.MAX_VALUE / 2, Fullness.FULL, ALL)).isEqualTo(300);
+        assertThat(below(Long.MAX_VALUE / 2, true, ALL)).isEqualTo(300);
     }
 
     @Test
     void the_log_is_kept_below_its_largest_size() {
         var small = new Limits(Duration.ofDays(1), 240, 85, 95);
-        assertThat(Retention.deleteBelow(small, segments(300), Fullness.ROOMY, ALL))
-                .isEqualTo(100);
+        assertThat(Retention.deleteBelow(small, segments(300), false, ALL)).isEqualTo(100);
         var exact = new Limits(Duration.ofDays(1), 340, 85, 95);
-        assertThat(Retention.deleteBelow(exact, segments(300), Fullness.ROOMY, ALL))
-                .isZero();
+        assertThat(Retention.deleteBelow(exact, segments(300), false, ALL)).isZero();
     }
 
     @Test
     void nothing_that_is_needed_goes() {
-        for (var fullness : Fullness.values()) {
-            assertThat(below(5000, fullness, 0)).isZero();
-            assertThat(below(5000, fullness, 99)).isZero();
-            assertThat(below(5000, fullness, 100)).isEqualTo(100);
-            assertThat(below(5000, fullness, 299)).isEqualTo(200);
+        for (boolean deletesEarly : List.of(false, true)) {
+            assertThat(below(5000, deletesEarly, 0)).isZero();
+            assertThat(below(5000, deletesEarly, 99)).isZero();
+            assertThat(below(5000, deletesEarly, 100)).isEqualTo(100);
+            assertThat(below(5000, deletesEarly, 299)).isEqualTo(200);
         }
     }
 
     @Test
     void a_tight_disk_takes_the_oldest_segment_early_one_at_a_time() {
-        assertThat(below(300, Fullness.ROOMY, ALL)).isZero();
-        assertThat(below(300, Fullness.TIGHT, ALL)).isEqualTo(100);
-        assertThat(below(300, Fullness.FULL, ALL)).isEqualTo(100);
+        assertThat(below(300, false, ALL)).isZero();
+        assertThat(below(300, true, ALL)).isEqualTo(100);
     }
 
     @Test
     void a_log_without_segments_has_nothing_to_delete() {
-        assertThat(Retention.deleteBelow(LIMITS, List.of(), Fullness.FULL, ALL)).isZero();
+        assertThat(Retention.deleteBelow(LIMITS, List.of(), true, ALL)).isZero();
     }
 
     @Test
@@ -98,7 +95,7 @@ final class RetentionTest {
                 new SegmentInfo(0, 100, 0),
                 new SegmentInfo(100, 200, 1001),
                 new SegmentInfo(200, 300, SegmentInfo.OPEN));
-        assertThat(Retention.deleteBelow(LIMITS, wrong, Fullness.ROOMY, ALL)).isEqualTo(200);
-        assertThat(Retention.deleteBelow(LIMITS, wrong, Fullness.ROOMY, 100)).isEqualTo(100);
+        assertThat(Retention.deleteBelow(LIMITS, wrong, false, ALL)).isEqualTo(200);
+        assertThat(Retention.deleteBelow(LIMITS, wrong, false, 100)).isEqualTo(100);
     }
 }

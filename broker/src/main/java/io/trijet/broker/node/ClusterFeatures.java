@@ -21,6 +21,7 @@ import io.trijet.broker.member.NewShards;
 import io.trijet.broker.member.ShardGrowth;
 import io.trijet.broker.route.AddressExchange;
 import io.trijet.broker.route.NameServer;
+import io.trijet.broker.settings.RetentionExchange;
 import io.trijet.broker.settings.SettingsAdministration;
 import io.trijet.broker.topic.TopicAdministration;
 import io.trijet.broker.upgrade.ClusterUpgrade;
@@ -83,6 +84,7 @@ final class ClusterFeatures {
                 new AclAdministration(cluster.level(), state.catalog(), state.changes()),
                 new RoleAdministration(cluster.level(), state.catalog(), state.changes()),
                 new SettingsAdministration(config, state.machine(), state.changes(), cluster.level()),
+                new RetentionExchange(context, log(services), services.node().detector(), cluster.retention()),
                 new FirstUser(
                         access,
                         cluster.level(),

@@ -4,12 +4,19 @@ package io.trijet.broker.node;
 import io.trijet.broker.member.DiskReports;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.access.AccessControl;
+import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.state.SharedCatalog;
 
 /// Cluster-wide state from the first shard's log, for all shards of this node: topics, groups and users,
 /// who may do what, the features that every member has, and which nodes there are. `disks` are not in the log.
+/// `retention` decides what may be deleted.
 public record ClusterState(
-        SharedCatalog catalog, AccessControl access, FeatureLevel level, KnownNodes nodes, DiskReports disks) {
+        SharedCatalog catalog,
+        AccessControl access,
+        FeatureLevel level,
+        KnownNodes nodes,
+        DiskReports disks,
+        ClusterRetention retention) {
     /// Whether this node has the cluster's settings of now. A node that begins, or was cut off, may have missed one,
     /// such as that messages are kept for longer.
     boolean knowsSettings() {

@@ -18,6 +18,7 @@ import io.trijet.shard.leader.ShardLeaders;
 import io.trijet.shard.quota.Quotas;
 import io.trijet.shard.request.PendingRoom;
 import io.trijet.shard.request.RequestFrames;
+import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.route.ClientAddresses;
 import io.trijet.shard.route.KnownLeaders;
 import io.trijet.shard.route.RequestRouter;
@@ -73,7 +74,8 @@ public record NodeParts(
                         access,
                         level,
                         new KnownNodes(config, environment),
-                        new DiskReports(config, environment.clock())),
+                        new DiskReports(config, environment.clock()),
+                        new ClusterRetention(config, environment.clock(), catalog)),
                 new SummedGauges(environment.meter()));
     }
 }

@@ -25,6 +25,7 @@ import io.trijet.shard.log.Checkpointer;
 import io.trijet.shard.log.Housekeeping;
 import io.trijet.shard.log.Indexer;
 import io.trijet.shard.log.MessageSizes;
+import io.trijet.shard.log.ReclaimableLog;
 import io.trijet.shard.log.ShardIndexes;
 import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.log.TopicRetention;
@@ -33,6 +34,7 @@ import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.message.NextQueueOffsets;
 import io.trijet.shard.message.SendCapacity;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.retention.ComparedSetting;
 import io.trijet.shard.state.Catalog;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
@@ -129,7 +131,7 @@ final class ShardAssembly {
                 settings.transactions(),
                 settings.limits().count(MAX_PENDING_TRANSACTIONS),
                 settings.index().pendingLogBytes(),
-                settings.retention().keep().toMillis());
+                node.cluster().retention().agreement().largestKnown(ComparedSetting.RETENTION));
     }
 
     /// What is derived from the log may have survived bytes that the log itself lost, or lies where retention
@@ -188,6 +190,7 @@ final class ShardAssembly {
         var housekeeping = new Housekeeping(
                 context,
                 node.detector(),
+                node.cluster().retention(),
                 new Housekeeping.Sources(
                         log,
                         indexes.all(),
@@ -257,13 +260,15 @@ final class ShardAssembly {
         var cluster = services.node().cluster();
         var retention = new TopicRetention(
                 context,
+                cluster.retention(),
                 new TopicRetention.Sources(
                         stored.log(),
                         stored.indexes().queues(),
                         services.storage().times(),
                         appender,
                         services.state().catalog(),
-                        () -> context.isFirst() || cluster.catalog().isKnown()));
+                        () -> context.isFirst() || cluster.catalog().isKnown(),
+                        () -> context.isFirst() || cluster.knowsSettings()));
         var archiver = new Archiver(
                 context,
                 new Archiver.Sources(
@@ -274,7 +279,18 @@ final class ShardAssembly {
                         appender,
                         services.leadership(),
                         cluster.level(),
-                        indexer::hasCaughtUp));
+                        indexer::hasCaughtUp,
+                        cluster.retention(),
+                        cluster::knowsSettings));
+        var reclaimable = new ReclaimableLog(
+                context,
+                new ReclaimableLog.Sources(
+                        stored.log(),
+                        stored.indexes().queues(),
+                        stored.keeper(),
+                        services.storage().sizes(),
+                        retention::isKeptLongerByCatalog));
+        housekeeping.estimateReclaimable(reclaimable::bytesBelow);
         housekeeping.beforeLogBegins(retention::logBegins);
         housekeeping.everySecond(retention::everySecond);
         housekeeping.everySecond(archiver::everySecond);

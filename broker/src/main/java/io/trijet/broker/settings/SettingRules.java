@@ -9,6 +9,7 @@ import io.trijet.protocol.name.SettingScope.Kind;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.LiveSettings;
 import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.state.SettingsTable;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -102,7 +103,7 @@ final class SettingRules {
         int added = 0;
         for (var each : after.entrySet())
             added += each.getValue().size() - table.of(each.getKey()).size();
-        checkCount(table.size(), added);
+        checkCount(table.size() - table.of(ClusterRetention.FILES_SCOPE).size(), added);
         var names =
                 config.members().stream().map(member -> member.node().name()).toList();
         after.forEach((scope, settings) -> {

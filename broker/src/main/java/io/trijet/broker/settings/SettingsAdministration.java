@@ -16,6 +16,7 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.state.SettingsTable;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
@@ -110,6 +111,8 @@ public final class SettingsAdministration implements Feature {
         for (var scope : table.scopes())
             if (request.scope().isEmpty() || request.scope().get().toString().equals(scope))
                 scopes.put(scope, table.of(scope));
+        // Nobody has set these, and nobody can.
+        scopes.remove(ClusterRetention.FILES_SCOPE);
         exchange.answer(Response.ok(new ScopedSettings(table.version(), scopes).encode()));
     }
 }

@@ -194,7 +194,8 @@ final class KeptTopicsTest {
                 .isPositive();
         world.world.runFor(5 * SECOND);
         assertThat(node.machine().meter().count(ReplicationMetric.KEPT_FILES_TAKEN))
-                .isEqualTo(1);
+                .as("the leader has these messages in two files")
+                .isEqualTo(2);
         assertAllIsRead();
     }
 

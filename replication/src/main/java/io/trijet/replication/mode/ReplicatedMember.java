@@ -376,6 +376,11 @@ abstract class ReplicatedMember
     }
 
     @Override
+    public boolean knows(NodeId member, int level) {
+        return channel.versionOf(member) >= level;
+    }
+
+    @Override
     public List<String> lacking(int level) {
         var lacking = new ArrayList<String>();
         for (var other : membership.others()) {

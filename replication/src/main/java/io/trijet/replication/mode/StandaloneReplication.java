@@ -152,6 +152,11 @@ final class StandaloneReplication implements Replication {
     }
 
     @Override
+    public boolean knows(NodeId member, int level) {
+        return false;
+    }
+
+    @Override
     public List<String> lacking(int level) {
         return List.of();
     }

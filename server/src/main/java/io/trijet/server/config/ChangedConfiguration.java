@@ -26,6 +26,13 @@ public record ChangedConfiguration(Configuration started) implements SettingsRea
     }
 
     @Override
+    public String archiveLocation() {
+        return started.get(ArchiveKeys.ARCHIVE)
+                .map(place -> place.toString().replaceAll("/+$", ""))
+                .orElse("");
+    }
+
+    @Override
     public String key(String name) {
         return LiveKeys.key(name);
     }

@@ -18,7 +18,7 @@ final class DiskCheck {
     private static final int WRITES = 50;
     private static final int BLOCK_BYTES = 4096;
     private static final Duration SLOW = Duration.ofMillis(20);
-    /// From here on the oldest messages are deleted before their time.
+    /// From here on the oldest messages may be deleted before their time.
     private static final double FULL = 0.85;
 
     private DiskCheck() {}
@@ -68,6 +68,8 @@ final class DiskCheck {
         var found = String.format(Locale.ROOT, "%.0f %% full, %d MiB free", used * 100, store.getUsableSpace() >> 20);
         if (used < FULL) return Finding.ok(SUBJECT, found);
         return Finding.warning(
-                SUBJECT, found, "from 85 % on the oldest messages are deleted, from 95 % on none are taken: make room");
+                SUBJECT,
+                found,
+                "from 85 % on the oldest messages may be deleted, from 95 % on none are taken: make room");
     }
 }

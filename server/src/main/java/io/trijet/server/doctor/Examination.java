@@ -35,8 +35,10 @@ final class Examination {
             values.notes().forEach(note -> findings.add(Finding.warning("settings", note, "correct " + file)));
             findings.addAll(DiskCheck.run(config.data()));
             findings.add(files(values));
-            findings.addAll(PortCheck.run(config, isRunning(config)));
+            boolean isRunning = isRunning(config);
+            findings.addAll(PortCheck.run(config, isRunning));
             findings.addAll(MemberCheck.run(config));
+            findings.addAll(RetentionCheck.run(config, isRunning));
             return findings;
         } catch (ConfigException e) {
             return List.of(Finding.problem("settings", String.valueOf(e.getMessage()), "correct " + file));

@@ -3,8 +3,11 @@ package io.trijet.server.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.api.answer.NodeSettings;
 import io.trijet.broker.forming.StoredNodes;
 import io.trijet.server.FreePort;
+import io.trijet.server.config.Configuration;
+import io.trijet.server.config.ServerConfig;
 import io.trijet.server.doctor.Finding.Verdict;
 import io.trijet.watchdog.LivenessSocket;
 import java.io.IOException;
@@ -75,6 +78,27 @@ class ExaminationTest {
             assertThat(of(findings, Verdict.WARNING))
                     .anySatisfy(text -> assertThat(text).contains("n1 at", "start the node there"));
         }
+    }
+
+    @Test
+    void a_file_that_deletes_otherwise_than_another_node_is_named() throws Exception {
+        var values = Configuration.load(settings(FreePort.next(), FreePort.next()), Map.of(), Map.of());
+        var other = new NodeSettings(
+                "n1",
+                List.of(
+                        new NodeSettings.Setting("retention", "30d", "file", true),
+                        new NodeSettings.Setting("archive-grace", "168h", "file", true),
+                        new NodeSettings.Setting("retention-size", "1GiB", NodeSettings.CLUSTER, true),
+                        new NodeSettings.Setting("archive", "s3://audits", "file", false),
+                        new NodeSettings.Setting("max-topics", "7", "file", true)));
+
+        var findings =
+                RetentionCheck.compare(ServerConfig.of(values, "any").node().live(), other);
+
+        assertThat(findings.stream().map(Finding::found))
+                .containsExactly(
+                        "retention is 3d in this file and 30d on n1",
+                        "archive is not set in this file and s3://audits on n1");
     }
 
     @Test

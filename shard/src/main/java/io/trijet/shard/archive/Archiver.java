@@ -10,6 +10,9 @@ import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.shard.retention.ClusterRetention;
+import io.trijet.shard.retention.ComparedSetting;
+import io.trijet.shard.retention.RetentionAgreement;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.Log;
@@ -53,7 +56,9 @@ public final class Archiver {
             Appender appender,
             ShardLeadership leadership,
             FeatureLevel level,
-            BooleanSupplier hasCaughtUp) {}
+            BooleanSupplier hasCaughtUp,
+            ClusterRetention retention,
+            BooleanSupplier knowsSettings) {}
 
     private final ShardContext context;
     private final Sources sources;
@@ -96,7 +101,14 @@ public final class Archiver {
         restUntilNanos = context.clock().nanos();
         randomness = context.environment().randomness();
         names = ObjectNames.of(context.config().clusterId(), context.name());
-        deleter = new ObjectDeleter(context, sources.machine, names);
+        deleter = new ObjectDeleter(context, sources.machine, names, this::graceMillis);
+    }
+
+    /// The longest of any node. A node that was away may not know yet that it was made longer.
+    private long graceMillis() {
+        return sources.knowsSettings.getAsBoolean()
+                ? sources.retention.agreement().largest(ComparedSetting.ARCHIVE_GRACE)
+                : RetentionAgreement.UNLIMITED;
     }
 
     public void everySecond() {
@@ -111,7 +123,8 @@ public final class Archiver {
                 && sources.leadership.isTermSafe()
                 && sources.level.current() >= FeatureLevel.ARCHIVE;
         if (!leads) return;
-        storeNext(objects.get());
+        // A replica with another archive would give up its copy of a file that it cannot read there.
+        if (sources.retention.agreement().hasOneArchive()) storeNext(objects.get());
         if (!isDue || !canRelease()) return;
         dropUnserved();
         deleter.deleteDue(objects.get(), reservation.map(Reservation::object));

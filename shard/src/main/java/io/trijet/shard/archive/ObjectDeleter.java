@@ -5,16 +5,15 @@ import io.trijet.environment.ObjectStorage;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,14 +30,16 @@ final class ObjectDeleter {
     private final ShardContext context;
     private final StateMachine machine;
     private final ObjectNames names;
+    private final LongSupplier graceMillis;
 
     /// Deletions of the current round that have no answer yet.
     private int unanswered;
 
-    ObjectDeleter(ShardContext context, StateMachine machine, ObjectNames names) {
+    ObjectDeleter(ShardContext context, StateMachine machine, ObjectNames names, LongSupplier graceMillis) {
         this.context = context;
         this.machine = machine;
         this.names = names;
+        this.graceMillis = graceMillis;
     }
 
     /// Logs that these objects may go after the grace period.
@@ -81,8 +82,7 @@ final class ObjectDeleter {
     }
 
     private boolean isPastGrace(long releasedMillis) {
-        var grace = Duration.ofNanos(context.config().limits().get(Limit.ARCHIVE_GRACE));
-        return context.clock().ageMillis(releasedMillis) > grace.toMillis();
+        return context.clock().ageMillis(releasedMillis) > graceMillis.getAsLong();
     }
 
     private void delete(ObjectStorage archive, String object, List<String> done) {

@@ -38,6 +38,11 @@ public final class LiveSettings {
         now = first;
     }
 
+    /// Those that the node was started with.
+    public NodeConfig.Settings first() {
+        return first;
+    }
+
     public NodeConfig.Settings now() {
         return now;
     }

@@ -31,6 +31,11 @@ public interface SettingsReader {
     /// too. Throws `IllegalArgumentException`, for whoever gave them, if one is wrong or may not change.
     SortedMap<String, String> checked(Map<String, String> given);
 
+    /// Where the node's file says that its archive is; empty if it has none.
+    default String archiveLocation() {
+        return "";
+    }
+
     /// The name here of a key that may change, which may have been named as RocketMQ does. Throws
     /// `IllegalArgumentException` for any other.
     String key(String name);

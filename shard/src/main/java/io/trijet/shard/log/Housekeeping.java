@@ -11,6 +11,7 @@ import io.trijet.shard.append.Appender;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.index.DerivedIndexes;
+import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.Retention;
 import io.trijet.storage.index.Checkpoints;
@@ -27,14 +28,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Periodic maintenance of a shard: watches the disk space and deletes log that is no longer needed.
 ///
-/// Owned by the shard's lane. The leader logs `start = P`; every member deletes below P once that record is
-/// safe, as far as its own indexes and checkpoints allow.
+/// Owned by the shard's lane. The leader logs `start = P`, by the limits and the disks of the whole cluster
+/// (`ClusterRetention`). Every member deletes below P once that record is safe, as far as its own indexes and
+/// checkpoints allow.
 public final class Housekeeping {
     private static final Logger logger = LoggerFactory.getLogger(Housekeeping.class);
     private static final long LEFT_BY_MESSAGES_BYTES = 1 << 16;
@@ -53,16 +56,20 @@ public final class Housekeeping {
 
     private final ShardContext context;
     private final FailureDetector detector;
+    private final ClusterRetention cluster;
     private final Sources sources;
     private final NodeConfig config;
     private final List<Runnable> chores = new ArrayList<>();
     private LongPredicate mayBeginAt = _ -> true;
     private LongPredicate beforeStart = _ -> true;
+    private LongUnaryOperator reclaimableBelow = _ -> 0;
     private Retention.Fullness fullness = Retention.Fullness.ROOMY;
     private boolean hasRoom = true;
     private double diskUsed;
     private long diskBytes;
     private long diskFreeBytes;
+    /// What deleting the log would free; estimated only while the disk is tight.
+    private long reclaimableBytes;
     private long retainedNanos;
     private boolean hasRetained;
     /// Since this node began to lead at `leadsFrom`: what it logged before may have been cut.
@@ -75,9 +82,10 @@ public final class Housekeeping {
     private boolean areIndexesAwaited;
     private Lane.@Nullable Timer timer;
 
-    public Housekeeping(ShardContext context, FailureDetector detector, Sources sources) {
+    public Housekeeping(ShardContext context, FailureDetector detector, ClusterRetention cluster, Sources sources) {
         this.context = context;
         this.detector = detector;
+        this.cluster = cluster;
         this.sources = sources;
         this.config = context.config();
     }
@@ -140,6 +148,11 @@ public final class Housekeeping {
         beforeStart = listener;
     }
 
+    /// `bytesBelow` estimates how much disk space it would free if the log began at a position.
+    public void estimateReclaimable(LongUnaryOperator bytesBelow) {
+        reclaimableBelow = bytesBelow;
+    }
+
     public void start() {
         tick();
     }
@@ -192,6 +205,16 @@ public final class Housekeeping {
         areIndexesAwaited = wantedStart > sources.indexes.durablePosition();
         if (sources.appender.isOpen()) logStart();
         delete();
+        measureReclaimable();
+    }
+
+    private void measureReclaimable() {
+        if (fullness == Retention.Fullness.ROOMY) {
+            reclaimableBytes = 0;
+            return;
+        }
+        long sealedEnd = sources.log.startAfterDeleting(Math.min(sources.log.end(), sources.indexes.oldestReferred()));
+        reclaimableBytes = reclaimableBelow.applyAsLong(sealedEnd);
     }
 
     private void delete() throws IOException {
@@ -212,6 +235,7 @@ public final class Housekeeping {
         diskFreeBytes = usable;
         diskUsed = total <= 0 ? 1 : (double) (total - usable) / total;
         context.meter().set(BrokerMetric.DISK_USED_PERMILLE, Math.round(diskUsed * 1000));
+        cluster.disks().measured(context.number(), diskUsed, (double) reclaimableBytes / Math.max(1, total));
         var before = fullness;
         fullness = Retention.fullness(config.settings().retention(), total, usable);
         hasRoom = fullness != Retention.Fullness.FULL && sources.log.hasRoom(LEFT_BY_MESSAGES_BYTES);
@@ -230,7 +254,8 @@ public final class Housekeeping {
             hasRetained = false;
             return;
         }
-        if (!beforeStart.test(position)) return;
+        // The settings may have become current, on another lane, only after the position was computed.
+        if (nextStart() < position || !beforeStart.test(position)) return;
         loggedStart = position;
         sources.appender.append(
                 RecordKind.LOG_START, Long.BYTES, (target, _) -> target.set(LONG, 0, position), AppendListener.NOBODY);
@@ -250,7 +275,15 @@ public final class Housekeeping {
     }
 
     private long below(long needed) {
-        return Retention.deleteBelow(config.settings().retention(), sources.log.segments(), fullness, needed);
+        return Retention.deleteBelow(cluster.limits(), sources.log.segments(), deletesEarly(), needed);
+    }
+
+    /// Only once the last deletion has had its effect on the disk.
+    private boolean deletesEarly() {
+        if (Math.max(loggedStart, wantedStart) > sources.log.startPosition()) return false;
+        return cluster.disks()
+                .deletesEarly(
+                        context.number(), sources.replication.view().voters().now());
     }
 
     private void deleteUnneeded() throws IOException {

@@ -7,6 +7,8 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.config.Limit;
+import io.trijet.shard.retention.ClusterRetention;
+import io.trijet.shard.retention.ComparedSetting;
 import io.trijet.shard.state.Catalog;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
@@ -49,16 +51,19 @@ public final class TopicRetention {
 
     private static final int MAX_PER_RECORD = 500;
 
-    /// Parts of a shard that are asked. `catalog` has the broker name's topics, once `isCatalogKnown`.
+    /// Parts of a shard that are asked. `catalog` has the broker name's topics, once `isCatalogKnown`, and has
+    /// missed no change of them while `isCatalogCurrent`.
     public record Sources(
             Log log,
             ConsumeQueues queues,
             StoreTimes times,
             Appender appender,
             Supplier<? extends Catalog> catalog,
-            BooleanSupplier isCatalogKnown) {}
+            BooleanSupplier isCatalogKnown,
+            BooleanSupplier isCatalogCurrent) {}
 
     private final ShardContext context;
+    private final ClusterRetention cluster;
     private final Sources sources;
     /// Topics with a time of their own, in milliseconds, as of the catalog's `topicsVersion`.
     private final SortedMap<String, Long> retentions = new TreeMap<>();
@@ -76,7 +81,8 @@ public final class TopicRetention {
     /// Since when topics have a start and no retention of their own.
     private final Map<String, Long> strays = new HashMap<>();
 
-    public TopicRetention(ShardContext context, Sources sources) {
+    public TopicRetention(ShardContext context, ClusterRetention cluster, Sources sources) {
+        this.cluster = cluster;
         this.context = context;
         this.sources = sources;
         this.sizes = new TopicSizes(context, sources.log, sources.queues, this::begin);
@@ -84,7 +90,9 @@ public final class TopicRetention {
     }
 
     public void everySecond() {
-        if (!isReady()) return;
+        if (!isReady() || (retentions.isEmpty() && sizes.isEmpty())) return;
+        // A node that was away may not know yet that a topic is to be kept longer now.
+        if (!sources.isCatalogCurrent.getAsBoolean()) return;
         long now = context.clock().nanos();
         if (left.isEmpty() && now - roundNanos >= context.config().limits().get(Limit.RETENTION_INTERVAL)) {
             roundNanos = now;
@@ -151,8 +159,8 @@ public final class TopicRetention {
         retentions.clear();
         var mostBytes = new HashMap<String, Long>();
         for (var topic : catalog.topics()) {
-            long hours = Long.parseLong(attribute(topic, Attributes.RESERVE_TIME));
-            if (hours > 0) retentions.put(topic.name(), Duration.ofHours(hours).toMillis());
+            long millis = ownMillis(topic);
+            if (millis > 0) retentions.put(topic.name(), millis);
             Attributes.reservedBytes(attribute(topic, Attributes.RESERVE_SIZE))
                     .ifPresent(most -> mostBytes.put(topic.name(), most));
         }
@@ -166,8 +174,25 @@ public final class TopicRetention {
 
     private boolean isKeptLonger(String topic) {
         var own = retentions.get(topic);
-        return own != null
-                && own > context.config().settings().retention().keep().toMillis();
+        return own != null && isLongerThanTheLog(own);
+    }
+
+    /// The same on any replica, whether it leads or not.
+    public boolean isKeptLongerByCatalog(String name) {
+        var topic = sources.catalog.get().topic(name);
+        return topic != null && isLongerThanTheLog(ownMillis(topic));
+    }
+
+    /// Here the shortest retention of any node is the careful one: it protects the most topics from the log's size
+    /// limit and from a full disk.
+    private boolean isLongerThanTheLog(long ownMillis) {
+        return ownMillis > cluster.agreement().smallestKnown(ComparedSetting.RETENTION);
+    }
+
+    /// 0 if the topic has no time of its own.
+    static long ownMillis(TopicConfig topic) {
+        return Duration.ofHours(Long.parseLong(attribute(topic, Attributes.RESERVE_TIME)))
+                .toMillis();
     }
 
     /// `isInLog`: none of its messages is kept besides the log.

@@ -55,6 +55,10 @@ final class TopicSizes {
         mostBytes.forEach((topic, most) -> counts.computeIfAbsent(topic, _ -> new TopicCount(queues, topic, most)));
     }
 
+    boolean isEmpty() {
+        return counts.isEmpty();
+    }
+
     boolean isLimited(String topic) {
         return counts.containsKey(topic);
     }

@@ -9,6 +9,7 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -108,11 +109,14 @@ record ClusterStatus(
     /// it from counting.
     private static List<String> troubles(List<Answer> answers) {
         var sentences = new ArrayList<String>();
+        // Every node reports the same difference between nodes.
+        var differences = new HashSet<String>();
         for (var answer : answers) {
             var node = answer.node().node();
             answer.replication().stream()
                     .flatMap(account -> Stream.of(account.unready(), account.refusals(), account.warnings()))
                     .flatMap(List::stream)
+                    .filter(sentence -> !sentence.startsWith("nodes differ in ") || differences.add(sentence))
                     .forEach(sentence -> sentences.add(node + ": " + sentence));
         }
         for (var answer : answers)

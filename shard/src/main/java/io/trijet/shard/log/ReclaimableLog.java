@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.log;
+
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.config.Limit;
+import io.trijet.storage.Log;
+import io.trijet.storage.index.ConsumeQueues;
+import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.kept.MessageKeeper;
+import java.util.function.Predicate;
+
+/// Estimates how much disk space deleting a shard's log would free. Messages of topics that are kept longer free
+/// nothing, because they are copied to `kept/`, unless an archive takes them from there.
+///
+/// Owned by the shard's lane. Asked only while the disk is tight.
+public final class ReclaimableLog {
+    /// Parts of a shard that are asked. `isKeptLonger` judges a topic by its name.
+    public record Sources(
+            Log log, ConsumeQueues queues, MessageKeeper keeper, MessageSizes sizes, Predicate<String> isKeptLonger) {}
+
+    private final ShardContext context;
+    private final Sources sources;
+
+    public ReclaimableLog(ShardContext context, Sources sources) {
+        this.context = context;
+        this.sources = sources;
+    }
+
+    /// The bytes that would be freed if the log began at `position`. 0 while that is not known.
+    public long bytesBelow(long position) {
+        long start = sources.log.startPosition();
+        if (position <= start) return 0;
+        if (isArchiveKeepingUp()) return position - start;
+        double keptShare = Math.min(1, (double) keptBytesInLog() / (sources.log.end() - start));
+        return (long) ((position - start) * (1 - keptShare));
+    }
+
+    private boolean isArchiveKeepingUp() {
+        var config = context.config();
+        long usualBytes = Math.max(
+                config.limits().get(Limit.ARCHIVE_AFTER),
+                config.settings().storage().segmentBytes());
+        return context.environment().objects().isPresent() && sources.keeper.keptBytes() / 2 <= usualBytes;
+    }
+
+    private long keptBytesInLog() {
+        var queues = sources.queues;
+        long bytes = 0;
+        for (var topic : queues.topicStarts().keySet()) {
+            if (!sources.isKeptLonger.test(topic)) continue;
+            long count = 0;
+            for (var queue : QueueKey.ofTopic(queues.ranges(), topic).keySet())
+                count += queues.maxOffset(queue) - Math.max(queues.minOffset(queue), queues.firstInLog(queue));
+            if (count == 0) continue;
+            var average = sources.sizes.averages().get(topic);
+            if (average == null) return Long.MAX_VALUE;
+            bytes += count * average;
+        }
+        return bytes;
+    }
+}

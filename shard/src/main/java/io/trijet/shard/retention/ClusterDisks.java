@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.retention;
+
+import io.trijet.environment.NodeId;
+import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.retention.DiskPressureRule.Pressure;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.stream.IntStream;
+
+/// The disks of this node and, as last reported, of the others. One for each node; any thread.
+public final class ClusterDisks {
+    private final NodeConfig config;
+    private final NodeReports reports;
+    private final AtomicIntegerArray reclaimablePermille = new AtomicIntegerArray(NodeConfig.MAX_SHARDS);
+    private volatile int usedPermille;
+
+    ClusterDisks(NodeConfig config, NodeReports reports) {
+        this.config = config;
+        this.reports = reports;
+    }
+
+    /// This share of the node's disk is used, and deleting the shard's log would free that share. Both are 0 to 1.
+    public void measured(int shard, double used, double reclaimable) {
+        reclaimablePermille.set(shard, (int) (reclaimable * 1000));
+        usedPermille = (int) (used * 1000);
+    }
+
+    DiskState own() {
+        return new DiskState(
+                usedPermille,
+                IntStream.range(0, config.shards().size())
+                        .mapToObj(reclaimablePermille::get)
+                        .toList());
+    }
+
+    /// Whether the shard, which this node leads, must delete its oldest segment early to go on storing messages.
+    /// Without elections no other replica takes over from a leader whose disk is full, so only that disk counts.
+    public boolean deletesEarly(int shard, Collection<NodeId> voters) {
+        var needed = config.electsLeaders() ? voters : List.of(config.self());
+        return DiskPressureRule.deletesEarly(
+                needed.stream().map(node -> pressure(node, shard)).toList());
+    }
+
+    private Pressure pressure(NodeId node, int shard) {
+        var limits = config.settings().retention();
+        if (node.equals(config.self())) return DiskPressureRule.pressure(limits, own(), shard);
+        if (reports.isSilent(node)) return Pressure.BEYOND_HELP;
+        // An old report is no reason to delete: the deletions since then may have made room.
+        return reports.fresh(node)
+                .map(report -> DiskPressureRule.pressure(limits, report.disk(), shard))
+                .orElse(Pressure.HAS_ROOM);
+    }
+
+    /// Says why retention does not relieve this node's disk; empty if the disk has room, or the logs fill it, or the
+    /// node already rejects sends, which it reports as such.
+    Optional<String> warning() {
+        var limits = config.settings().retention();
+        var disk = own();
+        if (disk.usedPermille() >= 10 * limits.refusePercent()) return Optional.empty();
+        if (!DiskPressureRule.isTight(limits, disk) || !DiskPressureRule.isFilledByOtherData(limits, disk))
+            return Optional.empty();
+        return Optional.of("the disk is " + disk.usedPermille() / 10 + " % full, and " + disk.fixedPermille() / 10
+                + " % of it are kept messages or other files, so the log is not deleted early; sends are rejected from "
+                + limits.refusePercent() + " % on: free some space, or shorten the retention of topics");
+    }
+}

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.retention;
+
+import io.trijet.environment.Clock;
+import io.trijet.environment.NodeId;
+import io.trijet.shard.config.LiveSettings;
+import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.retention.RetentionAgreement.NodeValues;
+import io.trijet.shard.state.SettingsTable;
+import io.trijet.shard.state.SharedCatalog;
+import io.trijet.shard.state.StateChange;
+import io.trijet.storage.Retention;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The retention of the cluster as this node knows it. Whatever deletes messages asks here, and never this node's own
+/// settings. One for each node; any thread may ask, and the first shard's lane updates it.
+///
+/// Nodes report what their files say, and the first shard's leader records the reports in the settings table, so that
+/// a node's values also count while it is down. What an operator has set while the cluster runs is applied on top,
+/// for every node, and so takes effect without the nodes that are down.
+public final class ClusterRetention {
+    /// The scope of the settings table that has each node's `FileSettings` under its name. Operators cannot name it.
+    public static final String FILES_SCOPE = "files";
+
+    private final NodeConfig config;
+    private final SharedCatalog catalog;
+    private final FileSettings own;
+    private final NodeReports reports;
+    private final ClusterDisks disks;
+    /// The values of `table` that were parsed, because parsing one reads a whole configuration.
+    private final Map<Map.Entry<ComparedSetting, String>, Optional<Long>> parsed = new HashMap<>();
+
+    private SettingsTable table;
+    private volatile RetentionAgreement agreement;
+
+    public ClusterRetention(NodeConfig config, Clock clock, SharedCatalog catalog) {
+        this.config = config;
+        this.catalog = catalog;
+        own = FileSettings.of(config.live().first(), config.live().reader().archiveLocation());
+        reports = new NodeReports(clock);
+        disks = new ClusterDisks(config, reports);
+        table = catalog.shown().settings();
+        agreement = agreementWith(table);
+        catalog.listen(this::catalogChanged);
+    }
+
+    public RetentionAgreement agreement() {
+        return agreement;
+    }
+
+    /// The limits of every log: the longest time and the largest size of any node.
+    public Retention.Limits limits() {
+        return agreement.limits(config.settings().retention());
+    }
+
+    public ClusterDisks disks() {
+        return disks;
+    }
+
+    /// What an operator should correct, each with what to do.
+    public List<String> warnings() {
+        var now = agreement;
+        var warnings = new ArrayList<>(now.differences());
+        if (!reports.isStarting()) now.pause().ifPresent(warnings::add);
+        disks.warning().ifPresent(warnings::add);
+        return warnings;
+    }
+
+    public NodeReport ownReport() {
+        return new NodeReport(own, disks.own());
+    }
+
+    public void received(NodeId from, NodeReport report) {
+        if (reports.put(from, report)) agreement = agreementWith(table);
+    }
+
+    /// Called once a second with the members that are down.
+    public void observe(Collection<NodeId> down) {
+        reports.observe(members(), down);
+        agreement = agreementWith(table);
+    }
+
+    /// The change that brings the recorded files in `latest` up to date; empty if they are.
+    public Optional<StateChange.SettingsChanged> unrecorded(SettingsTable latest) {
+        var recorded = latest.of(FILES_SCOPE);
+        var changed = new TreeMap<String, String>();
+        for (var node : members())
+            reported(node)
+                    .map(FileSettings::encode)
+                    .filter(text -> !text.equals(recorded.get(node.name())))
+                    .ifPresent(text -> changed.put(node.name(), text));
+        var names = members().stream().map(NodeId::name).toList();
+        var gone =
+                recorded.keySet().stream().filter(name -> !names.contains(name)).toList();
+        if (changed.isEmpty() && gone.isEmpty()) return Optional.empty();
+        return Optional.of(new StateChange.SettingsChanged(latest.version() + 1, FILES_SCOPE, changed, gone));
+    }
+
+    private void catalogChanged() {
+        var shown = catalog.shown().settings();
+        if (shown == table) return;
+        table = shown;
+        parsed.clear();
+        agreement = agreementWith(shown);
+    }
+
+    private List<NodeId> members() {
+        return config.members().stream().map(NodeConfig.Member::node).toList();
+    }
+
+    private RetentionAgreement agreementWith(SettingsTable settings) {
+        SortedMap<NodeId, NodeValues> nodes = new TreeMap<>();
+        nodes.put(config.self(), values(file(config.self(), settings), settings.changesOf(config.self())));
+        for (var node : members()) {
+            var file = file(node, settings);
+            if (file.isPresent() || !reports.isLongAbsent(node))
+                nodes.put(node, values(file, settings.changesOf(node)));
+        }
+        return new RetentionAgreement(nodes);
+    }
+
+    /// What the running process of a node was started with.
+    private Optional<FileSettings> reported(NodeId node) {
+        return node.equals(config.self())
+                ? Optional.of(own)
+                : reports.fresh(node).map(NodeReport::settings);
+    }
+
+    /// A larger value counts as soon as it is reported, a smaller one only once it is recorded.
+    private Optional<FileSettings> file(NodeId node, SettingsTable settings) {
+        var recorded =
+                Optional.ofNullable(settings.of(FILES_SCOPE).get(node.name())).flatMap(FileSettings::decode);
+        var reported = reported(node);
+        if (reported.isPresent()) return recorded.map(reported.get()::atLeast).or(() -> reported);
+        return recorded.or(() -> reports.last(node).map(NodeReport::settings));
+    }
+
+    private NodeValues values(Optional<FileSettings> file, LiveSettings.Changes changes) {
+        var values = new EnumMap<ComparedSetting, Long>(ComparedSetting.class);
+        file.ifPresent(known -> values.putAll(known.values()));
+        for (var setting : ComparedSetting.values()) {
+            var text =
+                    changes.node().getOrDefault(setting.key(), changes.cluster().get(setting.key()));
+            if (text == null) continue;
+            var value = parsed.computeIfAbsent(Map.entry(setting, text), _ -> setting.parse(text, config.live()));
+            values.put(setting, value.orElse(RetentionAgreement.UNLIMITED));
+        }
+        return new NodeValues(values, file.map(FileSettings::archive));
+    }
+}
