@@ -458,6 +458,16 @@ public final class CommitLog implements Log {
     }
 
     @Override
+    public List<DamagedRange> damagedRanges() {
+        return damage.all();
+    }
+
+    /// Has the scrubber check these files as well.
+    public void scrubAlso(ScrubbedFiles files) {
+        damage.scrubber().include(files);
+    }
+
+    @Override
     public long scrubPasses() {
         return damage.scrubber().passes();
     }

@@ -50,7 +50,10 @@ public interface Log extends AutoCloseable {
     /// Damaged ranges that are still in the log, oldest first. This member does not count while there are any.
     List<CorruptRange> corruptRanges();
 
-    /// How often the scrubber has read the whole durable log since it was opened.
+    /// All known damage, for operators: that of kept files, and then the corrupt ranges.
+    List<DamagedRange> damagedRanges();
+
+    /// How often the scrubber has read the whole durable log, and all kept files, since it was opened.
     long scrubPasses();
 
     /// Replaces a corrupt range by the right records. False, with nothing written, if these are not the right

@@ -2,6 +2,8 @@
 package io.trijet.storage;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -42,6 +44,15 @@ final class LogDamage {
 
     Scrubber scrubber() {
         return scrubber;
+    }
+
+    /// The damage of kept files and of the log.
+    List<DamagedRange> all() {
+        var all = new ArrayList<>(scrubber.included().damage());
+        for (var range : ranges.known())
+            all.add(new DamagedRange(
+                    range.file(), range.before().position(), range.after().position(), range.why()));
+        return all;
     }
 
     /// Bytes that were cut off and are not fetched again yet.

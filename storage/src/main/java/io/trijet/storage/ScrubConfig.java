@@ -3,10 +3,10 @@ package io.trijet.storage;
 
 import java.time.Duration;
 
-/// Settings of the scrubber, which reads the log again in the background to find bit rot before a consumer
-/// needs the bytes.
+/// Settings of the scrubber, which reads the log and the kept files again in the background to find bit rot
+/// before a consumer needs the bytes.
 ///
-/// - `bytesPerSecond`: at most; 0 turns it off. Damage that a reader found is checked all the same.
+/// - `bytesPerSecond`: at most, for both together; 0 turns it off. Damage that a reader found is checked all the same.
 /// - `passEvery`: pause after a complete pass.
 public record ScrubConfig(long bytesPerSecond, Duration passEvery) {
     private static final Duration LONGEST_REST = Duration.ofDays(365);

@@ -9,10 +9,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the durable part of the log in the background to find damage, from the files and not through memory
-/// mappings.
+/// mappings. It also reads the files that are included (`ScrubbedFiles`).
 ///
 /// Works in small steps with pauses. It pauses while forces are slow, and longer after a slow read. Damage
 /// that a reader found is checked at once, from the nearest sound segment on.
+///
+/// The log and the included files take turns and share the pace, but neither waits for the other's pass: one over a
+/// log that retention deletes faster than it is read never ends.
 ///
 /// Owned by the log's lane.
 final class Scrubber {
@@ -47,8 +50,40 @@ final class Scrubber {
     private long lastSuspect;
     private boolean isUrgent;
     private boolean isStarted;
-    private long nextPassNanos;
+    private ScrubbedFiles included = ScrubbedFiles.NONE;
+    private boolean isIncludedNext;
+    private final Schedule ofLog = new Schedule();
+    private final Schedule ofIncluded = new Schedule();
     private long passes;
+
+    /// The passes over one of the two parts.
+    private final class Schedule {
+        boolean isRunning;
+        long dueNanos;
+        /// The value of `passes` when the present pass of this part began, and when the last complete one did.
+        long begunIn;
+
+        long completeIn = -1;
+
+        boolean isDue(long now) {
+            return config.bytesPerSecond() > 0 && now >= dueNanos;
+        }
+
+        void begin() {
+            isRunning = true;
+            begunIn = passes;
+        }
+
+        /// A pass counts once both parts were read from their beginning since the last one.
+        void end(long now) {
+            isRunning = false;
+            dueNanos = now + config.passEvery().toNanos();
+            completeIn = begunIn;
+            if (ofLog.completeIn < passes || ofIncluded.completeIn < passes) return;
+            passes++;
+            context.meter().add(StorageMetric.SCRUB_PASSES, 1);
+        }
+    }
 
     Scrubber(StorageContext context, ScrubConfig config, LogFiles files, Consumer<CorruptRange> found) {
         this.context = context;
@@ -57,11 +92,22 @@ final class Scrubber {
         this.found = found;
     }
 
+    void include(ScrubbedFiles others) {
+        included = others;
+        others.onSuspect(() -> {
+            if (isStarted) comeBackIn(HURRY_NANOS);
+        });
+    }
+
+    ScrubbedFiles included() {
+        return included;
+    }
+
     void start() {
         isStarted = true;
         long rest = Math.min(FIRST_AFTER_NANOS, config.passEvery().toNanos());
-        nextPassNanos = context.clock().nanos() + rest;
-        comeBackIn(suspect.isPresent() ? HURRY_NANOS : rest);
+        ofLog.dueNanos = ofIncluded.dueNanos = context.clock().nanos() + rest;
+        comeBackIn(suspect.isPresent() || included.hasSuspects() ? HURRY_NANOS : rest);
     }
 
     void stop() {
@@ -103,26 +149,54 @@ final class Scrubber {
     private long work() {
         long now = context.clock().nanos();
         if (files.isSlow(now, BUSY_NANOS)) return REST_NANOS;
-        var walking = finder == null ? begin(now) : finder;
-        finder = walking;
-        if (walking == null)
-            return config.bytesPerSecond() == 0 ? FIRST_AFTER_NANOS : Math.max(HURRY_NANOS, nextPassNanos - now);
+        if (finder == null) finder = begin(now);
+        if (!ofIncluded.isRunning && ofIncluded.isDue(now)) {
+            ofIncluded.begin();
+            included.beginPass();
+        }
+        if (ofIncluded.isRunning && included.isPassDone()) ofIncluded.end(now);
+        var walking = finder;
+        if (walking != null && isUrgent) return checkLog(walking, now);
+        isIncludedNext = ofIncluded.isRunning && (walking == null || !isIncludedNext);
+        if (isIncludedNext || included.hasSuspects()) return checkIncluded(now);
+        if (walking != null) return checkLog(walking, now);
+        if (config.bytesPerSecond() == 0) return FIRST_AFTER_NANOS;
+        return Math.max(HURRY_NANOS, Math.min(ofLog.dueNanos, ofIncluded.dueNanos) - now);
+    }
+
+    private long checkIncluded(long now) {
+        boolean isSuspect = included.hasSuspects();
+        long bytes = included.checkNext(buffer);
+        context.meter().add(StorageMetric.SCRUBBED_BYTES, bytes);
+        return pause(now, isSuspect ? HURRY_NANOS : Math.max(HURRY_NANOS, pacedNanos(bytes)));
+    }
+
+    private long checkLog(CorruptRangeFinder walking, long now) {
         if (!walking.isDone() && !read(walking)) {
             finder = null;
             return REST_NANOS;
         }
         walking.takeFound().forEach(found);
         if (isOver(walking)) end(now);
-        long took = context.clock().nanos() - now;
-        long paced = isUrgent ? HURRY_NANOS : STEP_BYTES * SECOND_NANOS / Math.max(1, config.bytesPerSecond());
-        return Math.max(paced, Math.min(took * REST_PER_READ, MOST_REST_NANOS));
+        return pause(now, isUrgent ? HURRY_NANOS : pacedNanos(STEP_BYTES));
+    }
+
+    private long pacedNanos(long bytes) {
+        return bytes * SECOND_NANOS / Math.max(1, config.bytesPerSecond());
+    }
+
+    /// The pause after a step that began at `begunNanos`: longer than `pacedNanos` if the step was slow.
+    private long pause(long begunNanos, long pacedNanos) {
+        long took = context.clock().nanos() - begunNanos;
+        return Math.max(pacedNanos, Math.min(took * REST_PER_READ, MOST_REST_NANOS));
     }
 
     private @Nullable CorruptRangeFinder begin(long now) {
         isUrgent = suspect.isPresent();
         if (isUrgent) return files.finderFrom(files.soundBefore(suspect.getAsLong()));
-        boolean isDue = config.bytesPerSecond() > 0 && now >= nextPassNanos;
-        return isDue ? files.finderFrom(files.base()) : null;
+        if (!ofLog.isDue(now)) return null;
+        ofLog.begin();
+        return files.finderFrom(files.base());
     }
 
     /// False if retention deleted the bytes.
@@ -146,8 +220,6 @@ final class Scrubber {
             suspect = OptionalLong.empty();
             return;
         }
-        passes++;
-        context.meter().add(StorageMetric.SCRUB_PASSES, 1);
-        nextPassNanos = now + config.passEvery().toNanos();
+        ofLog.end(now);
     }
 }

@@ -6,14 +6,14 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /// Reads as much as possible from a file with unreadable sectors.
-final class SectorSalvage {
+public final class SectorSalvage {
     private static final int SECTOR_BYTES = 512;
     /// The kernel reads whole pages, so an unreadable sector makes its whole page unreadable, and each further
     /// try may take the disk seconds.
     private static final int PAGE_BYTES = 4096;
 
     /// Reads bytes by position.
-    interface Source {
+    public interface Source {
         void read(long position, MemorySegment target) throws IOException;
     }
 
@@ -21,7 +21,7 @@ final class SectorSalvage {
 
     /// Fills `target` with the bytes from `position` on. Unreadable ones become noise, because zeros could
     /// pass for a record's padding.
-    static void read(Source source, long position, MemorySegment target) {
+    public static void read(Source source, long position, MemorySegment target) {
         if (canRead(source, position, target)) return;
         long size = target.byteSize();
         for (long at = 0; at < size; ) {

@@ -12,7 +12,7 @@ public enum StorageMetric implements Metric {
     DAMAGED_RANGES_FOUND(Unit.COUNT, "Damaged ranges found below the durable mark, by the scrubber or at start."),
     DAMAGED_RANGES(Kind.GAUGE, Unit.COUNT, "Known damaged ranges that are not repaired yet."),
     SCRUBBED_BYTES(Unit.BYTES, "Bytes that the scrubber has read."),
-    SCRUB_PASSES(Unit.COUNT, "Complete passes of the scrubber over the log."),
+    SCRUB_PASSES(Unit.COUNT, "Complete passes of the scrubber over the log and kept/."),
     DIVERGED_FILES_DROPPED(Unit.COUNT, "Cut tails deleted from diverged/ to keep it within its limits."),
     TAILS_CUT(Unit.COUNT, "Diverged tails that were cut and kept in diverged/."),
     CUT_BYTES(Unit.BYTES, "Bytes of diverged tails that were cut and kept in diverged/."),
@@ -28,6 +28,8 @@ public enum StorageMetric implements Metric {
     CHECKPOINTS_IGNORED(Unit.COUNT, "Damaged or incomplete checkpoints."),
     CHECKPOINTS_PUT_OFF(Unit.COUNT, "Checkpoints skipped because the disk was too full."),
     KEPT_RECORDS_DAMAGED(Unit.COUNT, "Reads of damaged records in kept/: another replica has them."),
+    KEPT_FILES_DAMAGED(Kind.GAUGE, Unit.COUNT, "Known damaged files in kept/ that are not repaired yet."),
+    KEPT_FILES_REPAIRED(Unit.COUNT, "Damaged files in kept/ that were replaced by sound ones."),
     KEPT_PUT_OFF(
             Unit.COUNT,
             "Times that retention waited because the disk had no room for what topics are kept longer for."),

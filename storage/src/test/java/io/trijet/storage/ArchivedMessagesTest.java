@@ -106,7 +106,7 @@ final class ArchivedMessagesTest {
         kept.rot(kept.names().getFirst(), 800, 1);
         assertThat(test.store(0)).isFalse();
         assertThat(test.storage.names()).isEmpty();
-        assertThat(test.replica.exchange.damaged()).isPresent();
+        assertThat(test.replica.exchange.damagedFiles()).hasSize(1);
     }
 
     @Test

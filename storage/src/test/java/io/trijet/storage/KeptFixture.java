@@ -10,6 +10,7 @@ import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.kept.KeptAnswer;
+import io.trijet.storage.kept.KeptAsk;
 import io.trijet.storage.kept.KeptExchange;
 import io.trijet.storage.kept.KeptMessages;
 import io.trijet.storage.kept.KeptPoint;
@@ -142,8 +143,37 @@ final class KeptFixture {
         fixture.settle();
     }
 
+    /// Takes the files of a replica that overlap the first damaged file, and lets the repair go on with them.
+    void takeCopiesFrom(KeptFixture other) throws IOException {
+        var range = exchange.damagedFiles().getFirst();
+        for (long position = range.from(); position < range.to(); position = exchange.takenTo()) {
+            var point = new KeptPoint(position, -1, 0);
+            var outcomes = new ArrayList<KeptExchange.Taken>();
+            while (!outcomes.contains(KeptExchange.Taken.FILE)) {
+                var answer = other.give(exchange.ask(point, range.to()));
+                if (!(answer instanceof KeptAnswer.Piece piece)) return;
+                fixture.on(() -> exchange.takeCopy(piece, range, outcomes::add));
+                fixture.settle();
+                if (outcomes.contains(KeptExchange.Taken.DAMAGED) || !fixture.node.isUp()) return;
+            }
+            exchange.copiesTaken(range);
+        }
+    }
+
+    KeptAnswer give(KeptAsk ask) throws IOException {
+        var answers = new ArrayList<KeptAnswer>();
+        fixture.on(() -> answers.add(exchange.after(ask, 1000, false)));
+        return answers.getFirst();
+    }
+
     /// Takes from a replica what must be kept here and cannot be read. False if nothing is lacking.
     boolean takeFrom(KeptFixture other) throws IOException {
+        if (!exchange.damagedFiles().isEmpty()) {
+            takeCopiesFrom(other);
+            fixture.settle();
+            if (fixture.node.isUp()) fixture.on(exchange::deleteCopies);
+            return true;
+        }
         var lacking = exchange.damaged();
         if (lacking.isEmpty()) return false;
         var here = exchange.point();

@@ -2,6 +2,7 @@
 package io.trijet.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.storage.kept.OlderKeptFiles;
 import io.trijet.world.SimulatedDisk;
@@ -78,7 +79,7 @@ final class KeptSearchTest {
         var all = withRest(3);
         var name = kept().names().getFirst();
         kept().rot(name, OlderKeptFiles.keysAt(kept().bytes(name)) + 5, 1);
-        assertThat(test.find("rest 3", 1000, 0)).hasSizeLessThan(all.size());
+        assertThatThrownBy(() -> test.find("rest 3", 1000, 0)).hasMessageContaining("the key index in kept/" + name);
         assertThat(test.fixture.meter().count(StorageMetric.KEPT_RECORDS_DAMAGED))
                 .isPositive();
         assertThat(test.takeFrom(other)).isTrue();

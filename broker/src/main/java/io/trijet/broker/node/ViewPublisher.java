@@ -69,7 +69,7 @@ final class ViewPublisher {
                 parts.indexer().position(),
                 services.state().machine().state(),
                 services.storage().queues().ranges(),
-                services.storage().log().corruptRanges(),
+                services.storage().log().damagedRanges(),
                 services.storage().log().scrubPasses(),
                 refusals(services),
                 services.storage().sizes()::averages);

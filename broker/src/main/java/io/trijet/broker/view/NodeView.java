@@ -8,7 +8,7 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.ReplicationView;
 import io.trijet.shard.state.BrokerState;
 import io.trijet.shard.state.UnacknowledgedMessages;
-import io.trijet.storage.CorruptRange;
+import io.trijet.storage.DamagedRange;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ public record NodeView(
 
     /// One group on this node. Everything below `indexedEnd` is in the queues and, on a follower, in the state;
     /// the leader's state is that of the log's end. Only the first shard's has topics and subscription groups.
-    /// What this node's copy of the log has lost for now is its `damage`; all of it was looked through
+    /// What this node's log and kept files have lost for now is its `damage`; all of it was looked through
     /// `scrubPasses` times since the node began. `refusals` are what it does not take or serve now.
     ///
     /// `state` and `ranges` are what the group itself works with, not copies: who asks for a list makes it. Only
@@ -79,7 +79,7 @@ public record NodeView(
             long indexedEnd,
             BrokerState state,
             SortedMap<QueueKey, QueueRange> ranges,
-            List<CorruptRange> damage,
+            List<DamagedRange> damage,
             long scrubPasses,
             List<Refusal> refusals,
             Supplier<Map<String, Integer>> messageBytes) {

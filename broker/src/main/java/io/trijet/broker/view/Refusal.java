@@ -42,6 +42,11 @@ public record Refusal(Kind kind, String why) {
             found.add(new Refusal(
                     Kind.SOME_PULLS,
                     damaged + " damaged ranges of the log are not served here until another node has repaired them"));
+        int files = log.damagedRanges().size() - damaged;
+        if (files > 0)
+            found.add(new Refusal(
+                    Kind.SOME_PULLS,
+                    files + " kept files are damaged: their unreadable messages are not served here until repaired"));
         return List.copyOf(found);
     }
 }

@@ -12,26 +12,33 @@ import io.trijet.replication.wire.MemberMessage.FetchKept;
 import io.trijet.replication.wire.MemberMessage.Kept;
 import io.trijet.storage.kept.KeptAnswer;
 import io.trijet.storage.kept.KeptExchange;
+import io.trijet.storage.kept.KeptExchange.Damaged;
 import io.trijet.storage.kept.KeptPoint;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Gets messages that are kept besides the log from other members, and gives them: all of them for a replica that
-/// is made, and those of a damaged file.
+/// is made, and those of a damaged file or of a record that the log has lost.
 ///
 /// Owned by the shard's lane. Piece by piece, each asked for: the member that gives remembers nothing. A new
-/// replica asks until it has everything; before that it does not count, as while its log is on the way.
+/// replica asks until it has everything; before that it does not count, as while its log is on the way. A repair
+/// asks one member after the other, and keeps what each has sent until the damaged file could be written again.
 public final class KeptFetch {
     private static final Logger logger = LoggerFactory.getLogger(KeptFetch.class);
     /// How often the heartbeat passes until another member is asked, because one has not answered.
     private static final int PATIENCE_HEARTBEATS = 100;
     /// How often it passes before the next is asked, because one does not have everything yet.
     private static final int PAUSE_HEARTBEATS = 10;
-    /// How often it passes before a damaged file is asked for again that nobody had.
-    private static final int REST_HEARTBEATS = 600;
+    /// How often it passes, at least, before a damaged file is asked for again that nobody had.
+    private static final int REST_HEARTBEATS = 20;
+    /// How often it passes until copies are deleted with which nothing was written, as on a full disk.
+    private static final int REWRITE_HEARTBEATS = 6000;
 
     private static final NodeId NOBODY = new NodeId("none");
 
@@ -40,16 +47,24 @@ public final class KeptFetch {
     private final ReplicaContext context;
     private final KeptExchange kept;
     private final Supplier<Leadership> leadership;
+    private final RepairBackoff backoff;
     /// Null while nothing is wanted.
     private @Nullable Wanted wanted;
 
-    private long restUntilNanos = Long.MIN_VALUE;
+    /// Why files are fetched.
+    private enum Goal {
+        /// This replica is new, and takes all of them.
+        ALL,
+        /// The log has lost a record that must be kept: the file that has it is taken.
+        RECORD,
+        /// A file is damaged: those that overlap it are taken as copies to repair it with.
+        FILE
+    }
 
-    /// Kept messages of records in `[from, until)` that are to be fetched. `isRepair`: they are here, and damaged.
+    /// Kept messages of the records in `range` that are to be fetched.
     private static final class Wanted {
-        final long from;
-        final long until;
-        final boolean isRepair;
+        final Goal goal;
+        final Damaged range;
         /// How many members were asked; the next one is asked next.
         int turn;
         NodeId asked = NOBODY;
@@ -61,15 +76,26 @@ public final class KeptFetch {
         /// Files that came damaged.
         int refused;
         boolean isFullTold;
+        /// In a repair: how far the files reach that came from the member that is asked.
+        long takenTo;
+        /// That member could not confirm the last kept record, and is asked with the log's first one.
+        boolean isProvenByLog;
+        /// Its copies are here, and the damaged file is being written again.
+        boolean isRewriting;
+        boolean hasTransferred;
 
-        Wanted(long from, long until, boolean isRepair) {
-            this.from = from;
-            this.until = until;
-            this.isRepair = isRepair;
+        Wanted(Goal goal, Damaged range) {
+            this.goal = goal;
+            this.range = range;
+            takenTo = range.from();
         }
 
-        boolean isSame(Wanted other) {
-            return until == other.until && isRepair == other.isRepair && (!isRepair || from == other.from);
+        boolean isRepair() {
+            return goal != Goal.ALL;
+        }
+
+        boolean hasNewCopies() {
+            return takenTo > range.from() && !isRewriting;
         }
     }
 
@@ -84,75 +110,108 @@ public final class KeptFetch {
         this.context = context;
         this.kept = kept;
         this.leadership = leadership;
+        backoff = new RepairBackoff(heartbeats(REST_HEARTBEATS));
     }
 
     /// With every heartbeat.
     public void tick(long nowNanos) throws IOException {
         var next = next(nowNanos);
         var now = wanted;
-        if (next == null) {
-            if (now != null) kept.forget();
-            wanted = null;
+        if (now != null && next != null && now.goal == next.goal && now.range.equals(next.range)) {
+            if (!now.isBusy && isInVain(now, nowNanos)) turn(now, nowNanos);
             return;
         }
-        if (now == null || !now.isSame(next)) {
-            kept.forget();
-            wanted = next;
-            ask(next, nowNanos);
-        } else if (!now.isBusy && isInVain(now, nowNanos)) {
-            turn(now, nowNanos);
-        }
+        end();
+        wanted = next;
+        if (next != null) ask(next, nowNanos);
     }
 
     private boolean isInVain(Wanted now, long nowNanos) {
-        return nowNanos - now.askedNanos > now.patienceNanos || !context.isReachable(now.asked);
+        if (nowNanos - now.askedNanos > now.patienceNanos) return true;
+        return now.isRewriting ? kept.needsCopies(now.range) : !context.isReachable(now.asked);
     }
 
+    /// A lost record comes before damaged files: the log is not deleted without it.
     private @Nullable Wanted next(long nowNanos) {
-        if (kept.isIncomplete()) return new Wanted(0, parts.local().log().startPosition(), false);
-        if (nowNanos < restUntilNanos || !parts.local().state().isHere()) return null;
-        return kept.damaged()
-                .map(range -> new Wanted(range.from(), range.to(), true))
+        if (kept.isIncomplete())
+            return new Wanted(Goal.ALL, new Damaged(0, parts.local().log().startPosition()));
+        if (!parts.local().state().isHere()) return null;
+        var record = kept.damaged();
+        var files = kept.damagedFiles();
+        backoff.retain(Stream.concat(record.stream(), files.stream()).toList());
+        if (record.isPresent() && backoff.isDue(record.get(), nowNanos)) return new Wanted(Goal.RECORD, record.get());
+        var now = wanted;
+        if (now != null && now.goal == Goal.FILE && files.stream().anyMatch(now.range::overlaps)) return now;
+        return files.stream()
+                .filter(range -> backoff.isDue(range, nowNanos) && kept.needsCopies(range))
+                .findFirst()
+                .map(range -> new Wanted(Goal.FILE, range))
                 .orElse(null);
+    }
+
+    private void end() throws IOException {
+        if (wanted == null) return;
+        wanted = null;
+        kept.forget();
+        kept.deleteCopies();
     }
 
     private long heartbeats(int count) {
         return count * parts.config().pace().heartbeat().toNanos();
     }
 
+    /// The member that was asked has nothing more to give.
     private void turn(Wanted now, long nowNanos) throws IOException {
         kept.forget();
+        if (now.hasNewCopies()) {
+            now.isRewriting = true;
+            now.link = context.nextLink();
+            now.askedNanos = nowNanos;
+            now.patienceNanos = heartbeats(REWRITE_HEARTBEATS);
+            kept.copiesTaken(now.range);
+            return;
+        }
         now.turn++;
-        boolean isInVain = now.isRepair && now.turn >= membership.others().size();
-        if (isInVain) rest(nowNanos);
-        else ask(now, nowNanos);
+        now.takenTo = now.range.from();
+        now.isRewriting = false;
+        now.isProvenByLog = false;
+        ask(now, nowNanos);
     }
 
-    private void rest(long nowNanos) {
-        wanted = null;
-        restUntilNanos = nowNanos + heartbeats(REST_HEARTBEATS);
+    private void rest(Wanted now, long nowNanos) throws IOException {
+        end();
+        if (backoff.failed(now.range, now.hasTransferred, nowNanos))
+            logger.error(
+                    "broker={} damaged={} until={} kept messages not repaired: no member that can be reached has"
+                            + " them. Start the others, and delete nothing here",
+                    parts.shard(),
+                    now.range.from(),
+                    now.range.to());
     }
 
     private void ask(Wanted now, long nowNanos) throws IOException {
         now.askedNanos = nowNanos;
         now.patienceNanos = heartbeats(PATIENCE_HEARTBEATS);
         now.link = context.nextLink();
-        if (!now.isRepair && isLedByOlderVersion()) {
+        if (!now.isRepair() && isLedByOlderVersion()) {
             // No topic is kept longer there yet.
             kept.complete();
             return;
         }
         var others = membership.others();
-        for (int i = 0; i < others.size(); i++) {
-            now.asked = others.get((now.turn + i) % others.size());
+        int end = now.isRepair() ? others.size() : now.turn + others.size();
+        for (int turn = now.turn; turn < end; turn++) {
+            now.asked = others.get(turn % others.size());
             if (parts.channel().versionOf(now.asked) < MemberCodec.WITH_KEPT || !context.isReachable(now.asked))
                 continue;
+            now.turn = turn;
             long term = parts.store().remembered().term();
-            context.send(now.asked, new FetchKept(term, now.link, kept.ask(point(now), now.until)));
+            context.send(now.asked, new FetchKept(term, now.link, kept.ask(point(now), now.range.to())));
             return;
         }
+        if (now.isRepair()) rest(now, nowNanos);
         // Nobody has said hello yet.
-        now.patienceNanos = 0;
+        else now.patienceNanos = 0;
     }
 
     private boolean isLedByOlderVersion() {
@@ -164,7 +223,10 @@ public final class KeptFetch {
     /// Repairs begin where the damage does. The last record proves in any case that both logs are the same.
     private KeptPoint point(Wanted now) {
         var here = kept.point();
-        return now.isRepair ? new KeptPoint(now.from, here.record(), here.crc()) : here;
+        if (!now.isRepair()) return here;
+        boolean isByLog = now.isProvenByLog || (now.goal == Goal.FILE && here.record() < 0);
+        var byLog = isByLog ? kept.pointOfLog(now.takenTo) : Optional.<KeptPoint>empty();
+        return byLog.orElse(new KeptPoint(now.takenTo, here.record(), here.crc()));
     }
 
     /// A piece came, or the word that there is none.
@@ -177,12 +239,9 @@ public final class KeptFetch {
         long nowNanos = parts.clock().nanos();
         switch (answer.answer()) {
             case KeptAnswer.Piece piece -> take(now, piece);
+            case KeptAnswer.Whole _, KeptAnswer.Unknown _ when now.isRepair() -> gaveNothing(now, nowNanos);
             case KeptAnswer.Whole(long end) -> whole(now, end, nowNanos);
             case KeptAnswer.Unknown() -> {
-                if (now.isRepair) {
-                    turn(now, nowNanos);
-                    return;
-                }
                 logger.warn("broker={} kept messages are of another log and fetched anew", parts.shard());
                 kept.clear();
                 ask(now, nowNanos);
@@ -190,12 +249,20 @@ public final class KeptFetch {
         }
     }
 
+    /// The member's own copy of the record that proves the same log may be damaged.
+    private void gaveNothing(Wanted now, long nowNanos) throws IOException {
+        if (now.isProvenByLog) {
+            turn(now, nowNanos);
+        } else {
+            now.isProvenByLog = true;
+            ask(now, nowNanos);
+        }
+    }
+
     /// One whose own log begins before does not have everything yet, or is a new replica itself. And the log here may
     /// have begun anew since it was asked, further on.
     private void whole(Wanted now, long end, long nowNanos) throws IOException {
-        if (now.isRepair) {
-            turn(now, nowNanos);
-        } else if (end >= parts.local().log().startPosition()) {
+        if (end >= parts.local().log().startPosition()) {
             logger.info("broker={} kept messages are here up to={}", parts.shard(), end);
             kept.complete();
         } else {
@@ -206,9 +273,7 @@ public final class KeptFetch {
 
     private void take(Wanted now, KeptAnswer.Piece piece) throws IOException {
         now.isBusy = true;
-        boolean isLastChance =
-                !now.isRepair && now.refused >= membership.others().size();
-        kept.take(piece, point(now).end(), isLastChance, taken -> {
+        Consumer<KeptExchange.Taken> outcome = taken -> {
             now.isBusy = false;
             if (wanted != now || parts.local().isDead()) return;
             try {
@@ -216,7 +281,11 @@ public final class KeptFetch {
             } catch (IOException e) {
                 context.fail(e);
             }
-        });
+        };
+        boolean isLastChance =
+                !now.isRepair() && now.refused >= membership.others().size();
+        if (now.goal == Goal.FILE) kept.takeCopy(piece, now.range, outcome);
+        else kept.take(piece, point(now).end(), isLastChance, outcome);
     }
 
     private void taken(Wanted now, KeptExchange.Taken taken, long bytes) throws IOException {
@@ -225,13 +294,13 @@ public final class KeptFetch {
             case PIECE -> askSoon(now, bytes, nowNanos);
             case FILE -> {
                 parts.meter().add(ReplicationMetric.KEPT_FILES_TAKEN, 1);
-                if (now.isRepair) wanted = null;
-                else ask(now, nowNanos);
+                fileTaken(now, nowNanos);
             }
             case DAMAGED -> {
                 parts.meter().add(ReplicationMetric.KEPT_FILES_REFUSED, 1);
                 logger.error("broker={} a file of kept messages came damaged from={}", parts.shard(), now.asked);
                 now.refused++;
+                now.hasTransferred = true;
                 turn(now, nowNanos);
             }
             case NO_ROOM -> {
@@ -247,13 +316,29 @@ public final class KeptFetch {
         }
     }
 
+    private void fileTaken(Wanted now, long nowNanos) throws IOException {
+        now.refused = 0;
+        now.hasTransferred = true;
+        switch (now.goal) {
+            case ALL -> ask(now, nowNanos);
+            case RECORD -> end();
+            case FILE -> {
+                boolean hasAdvanced = kept.takenTo() > now.takenTo;
+                if (hasAdvanced) now.takenTo = kept.takenTo();
+                if (hasAdvanced && now.takenTo < now.range.to()) ask(now, nowNanos);
+                else turn(now, nowNanos);
+            }
+        }
+    }
+
     /// At the pace at which replicas get the log.
     private void askSoon(Wanted now, long bytes, long nowNanos) {
         long perSecond = parts.config().shipping().copyBytesPerSecond();
         long nextNanos = perSecond == 0 ? nowNanos : nowNanos + bytes * 1_000_000 / perSecond * 1_000;
         now.askedNanos = nextNanos;
+        long link = now.link;
         parts.lane().at(nextNanos, () -> {
-            if (wanted != now || now.isBusy || parts.local().isDead()) return;
+            if (wanted != now || now.link != link || now.isBusy || parts.local().isDead()) return;
             try {
                 ask(now, parts.clock().nanos());
             } catch (IOException e) {

@@ -22,7 +22,7 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.ReplicaView;
 import io.trijet.shard.config.NodeList.Role;
-import io.trijet.storage.CorruptRange;
+import io.trijet.storage.DamagedRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -115,12 +115,12 @@ final class ApiViews {
                 view.replicas().stream().map(replica -> replica(replica, view)).toList());
     }
 
-    private static Damage damage(CorruptRange corruptRange, ReplicationMode mode) {
+    private static Damage damage(DamagedRange range, ReplicationMode mode) {
         return new Damage(
-                corruptRange.file(),
-                corruptRange.before().position(),
-                corruptRange.after().position(),
-                corruptRange.why(),
+                range.file(),
+                range.from(),
+                range.until(),
+                range.why(),
                 mode == ReplicationMode.SINGLE
                         ? "there is no other copy, so the messages there are not served. If a backup has them, restore"
                                 + " it into another directory and send them again"

@@ -5,6 +5,8 @@ import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.ObjectStorage;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
 /// A kept file on its way to the archive. It is checked while it is read: of a damaged one there is no object.
@@ -13,15 +15,15 @@ import java.util.zip.CRC32C;
 final class ArchivedContent implements ObjectStorage.Content {
     private final DiskFile file;
     private final KeptShape shape;
-    private CRC32C whole = new CRC32C();
+    private KeptCheck check;
     private CRC32C index = new CRC32C();
-    private long next;
     private volatile int indexChecksum;
-    private volatile boolean isDamaged;
+    private volatile Optional<String> fault = Optional.empty();
 
     ArchivedContent(DiskFile file, KeptShape shape) {
         this.file = file;
         this.shape = shape;
+        check = new KeptCheck(shape.fileBytes());
     }
 
     @Override
@@ -34,34 +36,31 @@ final class ArchivedContent implements ObjectStorage.Content {
         return indexChecksum;
     }
 
-    /// True if it was read, and is not what was written.
-    boolean isDamaged() {
-        return isDamaged;
+    /// What is wrong with the file, if reading it has shown damage.
+    Optional<String> fault() {
+        return fault;
     }
 
     @Override
     public void read(long position, MemorySegment target) throws IOException {
         if (position == 0) {
-            whole = new CRC32C();
+            check = new KeptCheck(bytes());
             index = new CRC32C();
-            next = 0;
         }
-        if (position != next) throw new IOException("read at " + position + " and not in order, at " + next);
-        file.read(position, target);
-        next += target.byteSize();
-        add(whole, position, target, KeptShape.BYTES, bytes() - KeptShape.BYTES);
-        add(index, position, target, shape.keysAt(), bytes());
-        if (next < bytes()) return;
-        isDamaged = (int) whole.getValue() != shape.wholeCrc();
-        if (isDamaged) throw new IOException("the kept file is damaged");
+        if (position != check.position())
+            throw new IOException("read at " + position + " and not in order, at " + check.position());
+        try {
+            file.read(position, target);
+        } catch (IOException e) {
+            fault = Optional.of("it cannot be read at offset " + position + ": " + e.getMessage());
+            throw e;
+        }
+        index.update(check.part(target, shape.keysAt(), bytes()).asByteBuffer());
+        check.add(target);
+        if (!check.isDone()) return;
+        fault = check.fault(shape, OptionalInt.empty());
+        if (fault.isPresent()) throw new IOException("the kept file is damaged");
         indexChecksum = (int) index.getValue();
-    }
-
-    /// Of the bytes that lie in `[from, to)`.
-    private static void add(CRC32C checksum, long position, MemorySegment bytes, long from, long to) {
-        long begin = Math.clamp(from - position, 0, bytes.byteSize());
-        long end = Math.clamp(to - position, begin, bytes.byteSize());
-        checksum.update(bytes.asSlice(begin, end - begin).asByteBuffer());
     }
 
     @Override

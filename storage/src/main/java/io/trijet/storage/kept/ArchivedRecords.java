@@ -4,6 +4,7 @@ package io.trijet.storage.kept;
 import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
 import java.lang.foreign.MemorySegment;
+import java.util.OptionalInt;
 
 /// Records of kept files that have only their index here. Owned by the shard's lane.
 interface ArchivedRecords {
@@ -18,6 +19,11 @@ interface ArchivedRecords {
         public boolean isListed(KeptFile file) {
             return true;
         }
+
+        @Override
+        public OptionalInt indexChecksum(KeptFile file) {
+            return OptionalInt.empty();
+        }
     };
 
     /// A record at this position of the log, and where its bytes are among those of its file.
@@ -29,4 +35,7 @@ interface ArchivedRecords {
     /// True if the file's index has to stay although nothing in it is served: the leader first says that the archive
     /// need not have it.
     boolean isListed(KeptFile file);
+
+    /// The checksum of the file's index, as it was logged with its object; empty if no object is known.
+    OptionalInt indexChecksum(KeptFile file);
 }

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -102,7 +103,8 @@ public final class KeptArchive implements ArchivedRecords {
     /// promoted that lacked a part of the log.
     public void reportLost(SortedMap<String, Long> starts) {
         for (var file : kept.files())
-            if (file.isArchived() && !isListed(file) && KeptMessages.isServed(file, starts)) file.damaged();
+            if (file.isArchived() && !isListed(file) && KeptMessages.isServed(file, starts))
+                kept.damage().found(file, "its records are in no object that the archive is known to have");
     }
 
     private void tell(KeptFile file) {
@@ -118,6 +120,11 @@ public final class KeptArchive implements ArchivedRecords {
     @Override
     public boolean isListed(KeptFile file) {
         return file.isArchived() && (!isKnown || find(file).isPresent());
+    }
+
+    @Override
+    public OptionalInt indexChecksum(KeptFile file) {
+        return find(file).map(known -> OptionalInt.of(known.indexChecksum())).orElse(OptionalInt.empty());
     }
 
     // ---- reading
@@ -197,7 +204,7 @@ public final class KeptArchive implements ArchivedRecords {
         var oldest = whole.getFirst();
         // Below the log's start nothing is kept any more that is not kept yet.
         boolean isReady = oldest != kept.files().getLast()
-                && !oldest.isDamaged()
+                && !kept.damage().has(oldest)
                 && !oldest.isCut()
                 && oldest.to() <= log.startPosition()
                 && oldest.to() > archivedEnd;
@@ -210,8 +217,11 @@ public final class KeptArchive implements ArchivedRecords {
 
     /// The archive did not take it.
     public void failed(Upload upload) {
-        if (!((ArchivedContent) upload.content).isDamaged()) return;
-        for (var file : kept.files()) if (!file.isArchived() && file.to() == upload.to) file.damaged();
+        var fault = ((ArchivedContent) upload.content).fault();
+        if (fault.isEmpty()) return;
+        for (var file : kept.files())
+            if (!file.isArchived() && file.wholeChecksum() == upload.checksum)
+                kept.damage().found(file, fault.get());
     }
 
     /// Archived files of which nothing is served any more, by `to`.
@@ -222,11 +232,14 @@ public final class KeptArchive implements ArchivedRecords {
                 .toList();
     }
 
-    /// Replaces copies by the index of the next archived file that is whole here. To be called now and then.
+    /// Replaces copies by the index of the next archived file that is whole here, or whose index is damaged.
+    /// To be called now and then.
     public void replaceNext() {
         if (copying != null || archive.isEmpty() || context.clock().nanos() - restUntilNanos < 0) return;
         var here = new TreeSet<Long>();
-        for (var file : kept.files()) if (isListed(file)) here.add(file.shape().to());
+        for (var file : kept.files())
+            if (isListed(file) && !kept.damage().has(file))
+                here.add(file.shape().to());
         var next = missing(files.values(), here);
         if (next.isEmpty()) return;
         var copy = new ArchivedIndex(context, archive.get(), log, kept, next.get(), new Outcome(next.get()));

@@ -13,7 +13,9 @@ import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -46,14 +48,17 @@ final class KeptCopy {
     private final Sizes sizes;
     private final long to;
     private final PriorityQueue<QueueCursor> cursors = new PriorityQueue<>();
+    /// Where queues end in the files that are written again: what comes after may be damaged, and is not read.
+    private final Map<QueueKey, Long> ends = new HashMap<>();
+
     private long from;
     /// Null between two files.
     private @Nullable KeptDraft draft;
 
     private long lastRecord = -1;
 
-    /// Parts of a shard that messages are copied from and to. `mayContinue`: the last file can be read.
-    record Sources(Log log, ConsumeQueues queues, KeptMessages kept, Sizes sizes, boolean mayContinue) {}
+    /// Parts of a shard that messages are copied from and to.
+    record Sources(Log log, ConsumeQueues queues, KeptMessages kept, Sizes sizes) {}
 
     private KeptCopy(Sources sources, long from, long to) {
         log = sources.log;
@@ -69,7 +74,7 @@ final class KeptCopy {
         var copy = new KeptCopy(sources, sources.log.startPosition(), to);
         var wanted = copy.queuesOf(topics);
         for (var queue : wanted) copy.add(queue, sources.queues.firstInLog(queue));
-        if (!copy.cursors.isEmpty() && sources.mayContinue) copy.continueLast(wanted);
+        if (!copy.cursors.isEmpty()) copy.continueLast(wanted);
         return copy;
     }
 
@@ -80,8 +85,10 @@ final class KeptCopy {
         var begins = new TreeMap<QueueKey, Long>();
         for (var file : files)
             for (var extent : file.extents())
-                if (extent.end() > sources.queues.minOffset(extent.queue()))
+                if (extent.end() > Math.max(extent.firstOffset(), sources.queues.minOffset(extent.queue()))) {
                     begins.merge(extent.queue(), extent.firstOffset(), Math::min);
+                    copy.ends.merge(extent.queue(), extent.end(), Math::max);
+                }
         for (var begin : begins.entrySet()) copy.add(begin.getKey(), begin.getValue());
         return copy;
     }
@@ -107,7 +114,7 @@ final class KeptCopy {
         var last = kept.files().getLast();
         boolean isSmall =
                 !last.isArchived() && last.dataBytes() < sizes.smallBytes && last.from() < from && last.to() <= from;
-        if (!isSmall) return;
+        if (!isSmall || kept.damage().has(last)) return;
         var begins = new TreeMap<QueueKey, Long>();
         for (var queue : wanted) begins.put(queue, queues.firstInLog(queue));
         for (var extent : last.extents()) {
@@ -146,16 +153,26 @@ final class KeptCopy {
                 return writeKeys(out, clock, untilNanos);
             cursors.remove();
             var entry = next.entry();
+            if (entry.record() < from) {
+                // A file that was cut at damaged entries still lists them, and the file before it has them.
+                advance(next);
+                continue;
+            }
             if (entry.record() != lastRecord) {
                 copy(entry.record(), (int) (entry.position() + entry.size() - entry.record()), out);
                 lastRecord = entry.record();
                 records++;
             }
             out.message(next.queue(), next.offset(), entry);
-            next.advance();
-            add(next);
+            advance(next);
         }
         return true;
+    }
+
+    private void advance(QueueCursor cursor) throws IOException {
+        if (cursor.offset() + 1 == ends.getOrDefault(cursor.queue(), Long.MAX_VALUE)) return;
+        cursor.advance();
+        add(cursor);
     }
 
     /// False once all are written.

@@ -8,10 +8,10 @@ import io.trijet.storage.StorageContext;
 import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// Gives kept files to another replica, and takes them: whole files, one after the other, from the oldest on.
 ///
 /// Owned by the shard's lane. A file that was taken counts once it is durable, so after a crash the next piece that
-/// is asked for begins the file that was not finished.
+/// is asked for begins the file that was not finished. For a repair, files are taken as `PeerCopies` instead.
 public final class KeptExchange {
     private static final Logger LOG = LoggerFactory.getLogger(KeptExchange.class);
     /// The temporary name of a file that is being taken.
@@ -68,33 +68,36 @@ public final class KeptExchange {
         NO_ROOM
     }
 
-    /// A file on its way. It takes the place of all that is kept here from `from` on, up to its own end.
+    /// What a file is taken for.
+    private sealed interface Purpose {
+        /// It takes the place of all that is kept here from `from` on, up to its own end.
+        record Replace(long from, boolean isLastChance) implements Purpose {}
+
+        /// Damaged files in this range are repaired with it.
+        record Repair(Damaged range) implements Purpose {}
+    }
+
+    /// A file on its way.
     private static final class Taking {
         final KeptAnswer.Piece first;
-        final long from;
         final DiskFile file;
-        final CRC32C checksum = new CRC32C();
-        long here;
+        final KeptCheck check;
         /// Its force closes the file.
         boolean isEnding;
 
-        Taking(KeptAnswer.Piece first, long from, DiskFile file) {
+        Taking(KeptAnswer.Piece first, DiskFile file) {
             this.first = first;
-            this.from = from;
             this.file = file;
+            check = new KeptCheck(first.total());
         }
 
         boolean isNext(KeptAnswer.Piece piece) {
-            return first.file() == piece.file() && first.total() == piece.total() && here == piece.offset();
+            return first.file() == piece.file() && first.total() == piece.total() && check.position() == piece.offset();
         }
 
         void write(KeptAnswer.Piece piece) throws IOException {
-            var bytes = piece.bytes();
-            file.write(here, bytes);
-            long begin = Math.clamp(KeptShape.BYTES - here, 0, bytes.byteSize());
-            long end = Math.clamp(first.total() - KeptShape.BYTES - here, begin, bytes.byteSize());
-            checksum.update(bytes.asSlice(begin, end - begin).asByteBuffer());
-            here += bytes.byteSize();
+            file.write(check.position(), piece.bytes());
+            check.add(piece.bytes());
         }
     }
 
@@ -116,12 +119,15 @@ public final class KeptExchange {
         boolean canTell = !isIncomplete && ask.point().record() < log.writtenEnd();
         if (!canTell) return new KeptAnswer.Whole(0);
         if (ask.point().record() >= 0 && kept.isAwaited(ask.point().record())) return new KeptAnswer.Whole(0);
-        if (!isKnown(ask.point())) return new KeptAnswer.Unknown();
+        if (!isKnown(ask.point()))
+            return isDamagedAt(ask.point().record()) ? new KeptAnswer.Whole(0) : new KeptAnswer.Unknown();
         for (var next : kept.files()) {
             if (next.to() <= ask.point().end()) continue;
             boolean isSame = next.sequence() == ask.file() && ask.offset() < next.bytes();
             long from = isSame ? ask.offset() : 0;
-            return new KeptAnswer.Piece(next.sequence(), next.bytes(), from, kept.piece(next, from, mostBytes));
+            return kept.piece(next, from, mostBytes)
+                    .<KeptAnswer>map(bytes -> new KeptAnswer.Piece(next.sequence(), next.bytes(), from, bytes))
+                    .orElse(new KeptAnswer.Whole(0));
         }
         return new KeptAnswer.Whole(shard.isSharedBelow(ask.until(), leads) ? ask.until() : 0);
     }
@@ -137,6 +143,54 @@ public final class KeptExchange {
         }
     }
 
+    /// True if this member cannot tell which record it has there.
+    private boolean isDamagedAt(long position) {
+        return kept.fileAt(position).filter(kept.damage()::has).isPresent();
+    }
+
+    // ---- Repairing
+
+    /// The ranges of the kept files that are damaged, oldest first.
+    public List<Damaged> damagedFiles() {
+        return kept.damage().damaged().stream()
+                .map(file -> new Damaged(file.from(), file.to()))
+                .toList();
+    }
+
+    /// True if a damaged file in this range cannot be written again with what is here.
+    public boolean needsCopies(Damaged range) {
+        return kept.damage().damaged().stream()
+                .anyMatch(file -> range.overlaps(new Damaged(file.from(), file.to()))
+                        && kept.damage().isStalled(file));
+    }
+
+    /// Takes a piece of a file that may have what is unreadable in this range, whether it is damaged or not.
+    public void takeCopy(KeptAnswer.Piece piece, Damaged range, Consumer<Taken> outcome) throws IOException {
+        take(piece, new Purpose.Repair(range), outcome);
+    }
+
+    /// The copies from one member are here: the repair is tried again.
+    public void copiesTaken(Damaged range) {
+        kept.damage().resume(range.from, range.to);
+    }
+
+    /// Deletes the copies: the repair is done, or has failed with them.
+    public void deleteCopies() throws IOException {
+        kept.peerCopies().clear();
+    }
+
+    /// A second proof that this member has the same log, for a member whose copy of the last kept record is damaged
+    /// or deleted: the log's first record.
+    public Optional<KeptPoint> pointOfLog(long end) {
+        long first = log.startPosition();
+        if (first >= log.writtenEnd()) return Optional.empty();
+        try (var view = log.peek(first, RecordLayout.HEADER_BYTES)) {
+            return view.bytes().byteSize() < RecordLayout.HEADER_BYTES
+                    ? Optional.empty()
+                    : Optional.of(new KeptPoint(end, first, RecordLayout.crc(view.bytes(), 0)));
+        }
+    }
+
     // ---- Taking
 
     /// How far this member has what must be kept.
@@ -144,15 +198,17 @@ public final class KeptExchange {
         return kept.point();
     }
 
-    /// The range of the log of which something that must be kept here cannot be read: to be taken from others.
+    /// A record of the log that must be kept and cannot be read: another member's file with it is to be taken.
     public Optional<Damaged> damaged() {
-        return kept.damaged()
-                .map(file -> new Damaged(file.from(), file.to()))
-                .or(() -> shard.unreadable().map(record -> new Damaged(record, record + 1)));
+        return shard.unreadable().map(record -> new Damaged(record, record + 1));
     }
 
     /// Kept messages of records in `[from, to)`.
-    public record Damaged(long from, long to) {}
+    public record Damaged(long from, long to) {
+        public boolean overlaps(Damaged other) {
+            return from < other.to && other.from < to;
+        }
+    }
 
     /// End of the range that the last file covers that was taken.
     public long takenTo() {
@@ -164,7 +220,7 @@ public final class KeptExchange {
         var now = taking;
         return now == null
                 ? new KeptAsk(point, until, NO_FILE, 0)
-                : new KeptAsk(point, until, now.first.file(), now.here);
+                : new KeptAsk(point, until, now.first.file(), now.check.position());
     }
 
     /// True if this member does not have everything that must be kept: its log has passed over something.
@@ -194,9 +250,14 @@ public final class KeptExchange {
     }
 
     /// Takes a piece of the file that comes after the position `from`. A damaged one counts only if `isLastChance`:
-    /// most of it can be read. Tells the outcome at once, or when a whole file is durable.
+    /// most of it can be read, and it is recorded as damaged. Tells the outcome at once, or when a whole file is
+    /// durable.
     public void take(KeptAnswer.Piece piece, long from, boolean isLastChance, Consumer<Taken> outcome)
             throws IOException {
+        take(piece, new Purpose.Replace(from, isLastChance), outcome);
+    }
+
+    private void take(KeptAnswer.Piece piece, Purpose purpose, Consumer<Taken> outcome) throws IOException {
         var now = taking;
         if (now == null || !now.isNext(piece)) {
             forget();
@@ -209,14 +270,14 @@ public final class KeptExchange {
                 return;
             }
             kept.disk().delete(NAME);
-            taking = now = new Taking(piece, from, kept.disk().create(NAME, 0));
+            taking = now = new Taking(piece, kept.disk().create(NAME, 0));
         }
         now.write(piece);
-        if (now.here < piece.total()) outcome.accept(Taken.PIECE);
-        else end(now, isLastChance, outcome);
+        if (now.check.isDone()) end(now, purpose, outcome);
+        else outcome.accept(Taken.PIECE);
     }
 
-    private void end(Taking whole, boolean isLastChance, Consumer<Taken> outcome) {
+    private void end(Taking whole, Purpose purpose, Consumer<Taken> outcome) {
         whole.isEnding = true;
         whole.file.force(
                 context.lane(),
@@ -226,17 +287,40 @@ public final class KeptExchange {
                             if (taking != whole) return;
                             taking = null;
                             var file = KeptFile.open(kept.disk(), NAME);
-                            boolean isSound = file.isPresent()
-                                    && (isLastChance
-                                            || file.get().isArchived()
-                                            || file.get().wholeChecksum() == (int) whole.checksum.getValue());
-                            if (isSound) name(whole.from, outcome);
+                            if (file.isPresent()) use(file.get(), whole.check, purpose, outcome);
                             else outcome.accept(Taken.DAMAGED);
                         },
                         failed));
     }
 
-    private void name(long from, Consumer<Taken> outcome) throws IOException {
+    private void use(KeptFile file, KeptCheck check, Purpose purpose, Consumer<Taken> outcome) throws IOException {
+        var fault = check.fault(file.shape(), kept.indexChecksum(file));
+        switch (purpose) {
+            case Purpose.Replace(long from, boolean isLastChance) -> {
+                if (fault.isEmpty() || isLastChance) name(from, fault, outcome);
+                else outcome.accept(Taken.DAMAGED);
+            }
+            case Purpose.Repair(var range) -> {
+                if (fault.isEmpty() && isIndexOf(file, range)) {
+                    name(file.from(), fault, outcome);
+                    return;
+                }
+                kept.peerCopies().add(NAME);
+                takenTo = file.to();
+                outcome.accept(Taken.FILE);
+            }
+        }
+    }
+
+    /// True if the file and the damaged one are the index of the same object, which is the same on all replicas.
+    private boolean isIndexOf(KeptFile file, Damaged range) {
+        return kept.indexChecksum(file).isPresent()
+                && kept.fileAt(range.from)
+                        .filter(own -> own.isArchived() && own.shape().equals(file.shape()))
+                        .isPresent();
+    }
+
+    private void name(long from, Optional<String> fault, Consumer<Taken> outcome) throws IOException {
         var name = kept.nextName();
         kept.disk().rename(NAME, name);
         kept.disk()
@@ -244,16 +328,17 @@ public final class KeptExchange {
                         context.lane(),
                         Forced.then(
                                 () -> {
-                                    add(name, from);
+                                    add(name, from, fault);
                                     outcome.accept(Taken.FILE);
                                 },
                                 failed));
     }
 
-    private void add(String name, long from) throws IOException {
+    private void add(String name, long from, Optional<String> fault) throws IOException {
         var file = KeptFile.open(kept.disk(), name)
                 .orElseThrow(() -> new IOException("kept/" + name + " is not as it was written"));
         kept.add(file, Math.min(from, file.from()));
+        fault.ifPresent(why -> kept.damage().found(file, "it came damaged from every member: " + why));
         takenTo = file.to();
         shard.taken(file.topics());
         LOG.info("kept messages taken from={} to={} bytes={} file={}", file.from(), file.to(), file.bytes(), name);

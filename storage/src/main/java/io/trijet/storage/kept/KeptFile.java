@@ -7,6 +7,7 @@ import io.trijet.storage.index.EntryLayout;
 import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueTable;
 import io.trijet.storage.record.CorruptRecordException;
+import io.trijet.storage.record.RecordLayout;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -16,9 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// One immutable file of records that were copied out of the log's range `[from, to)`, with its own index.
 ///
@@ -38,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Owned by the shard's lane.
 final class KeptFile {
+    private static final Logger LOG = LoggerFactory.getLogger(KeptFile.class);
+
     static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
@@ -57,7 +63,6 @@ final class KeptFile {
     private long from;
     /// Records from here on are in another file.
     private long to;
-    private boolean isDamaged;
     /// Null while closed.
     private @Nullable DiskFile open;
     /// The places that were read last, from the one with this number on.
@@ -75,12 +80,19 @@ final class KeptFile {
         for (var line : lines) extents.add(new KeptExtent(this, line));
     }
 
+    /// The frame of a file that `open` rejects; empty if both are damaged.
+    static Optional<KeptShape> frame(Disk disk, String name) throws IOException {
+        try (var file = disk.open(name)) {
+            return frame(file, 0).or(() -> lastFrame(file));
+        }
+    }
+
     /// Opens a file. Empty if both frames or both tables are damaged.
     static Optional<KeptFile> open(Disk disk, String name) throws IOException {
         try (var file = disk.open(name)) {
             long size = file.size();
             if (size < 2 * KeptShape.BYTES) return Optional.empty();
-            var shape = shape(file, 0, size).or(() -> shape(file, size - KeptShape.BYTES, size));
+            var shape = frame(file, 0).or(() -> lastFrame(file)).filter(frame -> frame.fits(size));
             if (shape.isEmpty()) return Optional.empty();
             var found = shape.get();
             long absent = found.fileBytes() - size;
@@ -90,9 +102,17 @@ final class KeptFile {
         }
     }
 
-    private static Optional<KeptShape> shape(DiskFile file, long position, long fileBytes) {
+    private static Optional<KeptShape> frame(DiskFile file, long position) {
         try {
-            return KeptShape.decode(read(file, position, KeptShape.BYTES), fileBytes);
+            return KeptShape.decode(read(file, position, KeptShape.BYTES));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<KeptShape> lastFrame(DiskFile file) {
+        try {
+            return file.size() < 2 * KeptShape.BYTES ? Optional.empty() : frame(file, file.size() - KeptShape.BYTES);
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -123,6 +143,11 @@ final class KeptFile {
 
     String name() {
         return name;
+    }
+
+    /// Its name within the shard's directory, for operators.
+    String path() {
+        return KeptMessages.DIRECTORY + "/" + name;
     }
 
     /// Its number, from its name: younger files have higher ones.
@@ -182,20 +207,19 @@ final class KeptFile {
         var copy = new KeptFile(disk, name, shape, absentBytes, List.of());
         copy.from = from;
         copy.to = to;
-        copy.isDamaged = isDamaged;
         for (var extent : extents) copy.extents.add(extent.copyIn(copy));
         return copy;
     }
 
     /// Leaves records at and above `position` to another file.
-    void cutTo(long position) {
-        for (var extent : extents) extent.cutTo(position);
+    void cutTo(long position, Consumer<IOException> damaged) {
+        for (var extent : extents) extent.cutTo(position, damaged);
         to = position;
     }
 
     /// Leaves records below `position` to another file.
-    void cutBelow(long position) {
-        for (var extent : extents) extent.cutBelow(position);
+    void cutBelow(long position, Consumer<IOException> damaged) {
+        for (var extent : extents) extent.cutBelow(position, damaged);
         from = position;
     }
 
@@ -207,30 +231,32 @@ final class KeptFile {
         return opened;
     }
 
-    /// Something in it could not be read.
-    void damaged() {
-        isDamaged = true;
-    }
-
-    boolean isDamaged() {
-        return isDamaged;
-    }
-
     boolean isOpen() {
         return open != null;
     }
 
     /// Closes the file until it is needed again.
-    void rest() throws IOException {
+    void rest() {
         var known = open;
         open = null;
         block = MemorySegment.ofArray(new byte[0]);
-        if (known != null) known.close();
+        try {
+            if (known != null) known.close();
+        } catch (IOException e) {
+            LOG.warn("closing a file of kept messages failed why={}", e.toString());
+        }
     }
 
-    /// Some of the file's own bytes, as they are.
-    MemorySegment piece(long offset, long bytes) throws IOException {
-        return read(file(), offset, Math.min(bytes, bytes() - offset));
+    /// Reads some of the file's own bytes, as they are.
+    void read(long offset, MemorySegment target) throws IOException {
+        file().read(offset, target);
+    }
+
+    /// Fails if the next start would not find the file, or not with the size that its frames state.
+    void checkSize() throws IOException {
+        if (!disk.exists(name)) throw new IOException("it does not exist");
+        long size = file().size();
+        if (size != bytes()) throw new IOException("it has " + size + " bytes instead of " + bytes());
     }
 
     private MemorySegment index(long offset, long bytes) throws IOException {
@@ -255,7 +281,9 @@ final class KeptFile {
                 if (position < record + end - at) {
                     if (isArchived()) return archive.record(this, new ArchivedRecords.Place(record, at, end - at));
                     var bytes = read(file(), KeptShape.BYTES + at, end - at);
-                    RecordReader.verifying(bytes, record).next();
+                    var reader = RecordReader.verifying(bytes, record);
+                    if (!reader.next() || reader.size() != end - at)
+                        throw new CorruptRecordException(position, "its place in kept/" + name + " is damaged");
                     return bytes;
                 }
             }
@@ -267,16 +295,32 @@ final class KeptFile {
         throw new CorruptRecordException(position, "it is not kept");
     }
 
-    /// True if there is a record that has the byte at `position`, as far as its places tell.
-    boolean holds(long position) {
+    /// False if no record here has the byte at `position`. Places have no checksum, so that is believed only if the
+    /// records on both sides are where their places say, or are archived. In doubt: true, and reading it fails.
+    boolean mayHold(long position) {
         try {
             long place = placeOf(position);
-            if (place < 0) return false;
-            long end = place + 1 < shape.places() ? place(place + 1, Long.BYTES) : shape.dataBytes();
-            return position - place(place, 0) < end - place(place, Long.BYTES);
+            if (place >= 0 && position - place(place, 0) < span(place)) return true;
+            return !isArchived() && !(isConfirmed(place) && isConfirmed(place + 1));
         } catch (IOException _) {
-            return false;
+            return true;
         }
+    }
+
+    /// Size of the record with this number, as the places have it.
+    private long span(long number) throws IOException {
+        long end = number + 1 < shape.places() ? place(number + 1, Long.BYTES) : shape.dataBytes();
+        return end - place(number, Long.BYTES);
+    }
+
+    /// True if the header of the record with this number agrees with its place, or if there is no such record.
+    private boolean isConfirmed(long number) throws IOException {
+        if (number < 0 || number >= shape.places()) return true;
+        long at = place(number, Long.BYTES);
+        if (at < 0 || at > shape.dataBytes() - RecordLayout.HEADER_BYTES) return false;
+        var header = read(file(), KeptShape.BYTES + at, RecordLayout.HEADER_BYTES);
+        return RecordLayout.position(header, 0) == place(number, 0)
+                && RecordLayout.aligned(RecordLayout.length(header, 0)) == span(number);
     }
 
     /// Number of the last record that begins at or before `position`; -1 if there is none.
@@ -332,6 +376,7 @@ final class KeptFile {
         var keys = new KeptKeys(this::index, shape.keysAt(), shape.keys());
         for (int place : keys.places(hash, end, most)) {
             long record = place(place, 0);
+            if (!isArchived() && !isConfirmed(place)) throw new IOException("place " + place + " is damaged");
             if (record >= from) found.add(record);
         }
         return found;

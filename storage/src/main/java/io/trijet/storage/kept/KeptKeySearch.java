@@ -7,12 +7,13 @@ import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Finds kept messages by key, file by file. Owned by the shard's lane.
+/// Finds kept messages by key, file by file. A search that meets damage fails, rather than return less.
+///
+/// Owned by the shard's lane.
 final class KeptKeySearch implements OlderKeys {
     /// One step reads at most so many.
     private static final int RECORDS = 16;
@@ -25,45 +26,42 @@ final class KeptKeySearch implements OlderKeys {
 
     /// Looks at one file, or at a part of it if many messages have the key.
     @Override
-    public long find(KeyIndex.Query query, long below, List<KeyIndex.Hit> found) throws ArchivedRecordException {
+    public long find(KeyIndex.Query query, long below, List<KeyIndex.Hit> found) throws CorruptRecordException {
         var next = kept.lastBelow(below);
         if (next.isEmpty()) return 0;
         var file = next.get();
-        try {
-            var records = file.recordsWithKey(query.hash(), below, RECORDS);
-            var here = new ArrayList<KeyIndex.Hit>();
-            ArchivedRecordException archived = null;
-            for (long record : records) {
-                if (found.size() + here.size() >= query.maxCount()) break;
-                try {
-                    add(query, record, here);
-                } catch (ArchivedRecordException e) {
-                    // The others are fetched at the same time.
-                    if (archived == null || !e.isOnItsWay()) archived = e;
-                }
+        var records = recordsWithKey(file, query, below);
+        var here = new ArrayList<KeyIndex.Hit>();
+        ArchivedRecordException archived = null;
+        for (long record : records) {
+            if (found.size() + here.size() >= query.maxCount()) break;
+            try {
+                add(query, record, here);
+            } catch (ArchivedRecordException e) {
+                // The others are fetched at the same time.
+                if (archived == null || !e.isOnItsWay()) archived = e;
             }
-            if (archived != null) throw archived;
-            found.addAll(here);
-            return records.size() < RECORDS ? file.from() : records.getLast();
-        } catch (ArchivedRecordException e) {
-            throw e;
+        }
+        if (archived != null) throw archived;
+        found.addAll(here);
+        return records.size() < RECORDS ? file.from() : records.getLast();
+    }
+
+    private List<Long> recordsWithKey(KeptFile file, KeyIndex.Query query, long below) throws CorruptRecordException {
+        try {
+            return file.recordsWithKey(query.hash(), below, RECORDS);
         } catch (IOException e) {
-            kept.damaged(file, "keys", e);
-            return file.from();
+            kept.unreadable(file, e);
+            throw new CorruptRecordException(
+                    file.from(), "the key index in " + file.path() + " is being repaired: " + e.getMessage());
         }
     }
 
     /// Adds the record's messages with this key.
-    private void add(KeyIndex.Query query, long record, List<KeyIndex.Hit> found) throws IOException {
-        MemorySegment bytes;
-        try {
-            bytes = kept.record(record);
-        } catch (ArchivedRecordException e) {
-            throw e;
-        } catch (CorruptRecordException _) {
-            // It was told, and comes anew from another member.
-            return;
-        }
+    private void add(KeyIndex.Query query, long record, List<KeyIndex.Hit> found) throws CorruptRecordException {
+        // It has expired, and may be damaged for good.
+        if (record < query.startPosition()) return;
+        var bytes = kept.record(record);
         var reader = RecordReader.trusting(bytes, record);
         if (!reader.next()) return;
         var here = new TreeMap<Long, KeyIndex.Hit>();

@@ -4,11 +4,11 @@ package io.trijet.storage.kept;
 import io.trijet.environment.Disk;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.OlderRecords;
+import io.trijet.storage.SectorSalvage;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
 import io.trijet.storage.index.OlderKeys;
 import io.trijet.storage.index.OlderMessages;
-import io.trijet.storage.index.QueueEntry;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.record.ArchivedRecordException;
 import io.trijet.storage.record.CorruptRecordException;
@@ -16,23 +16,19 @@ import io.trijet.storage.record.RecordLayout;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.ToLongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The messages of topics that are kept longer than the log, in the files of `kept/`.
 ///
 /// Owned by the shard's lane. The files cover ranges of the log, oldest first and without overlap: what a younger
 /// file has counts. So a range may be written again after a crash. A file with a younger one in its middle is listed
 /// twice, for the part before and the part after.
-public final class KeptMessages implements OlderRecords, OlderMessages, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(KeptMessages.class);
-    private static final String DIRECTORY = "kept";
+public final class KeptMessages implements OlderRecords, AutoCloseable {
+    static final String DIRECTORY = "kept";
     private static final String FILE_NAME = "[0-9]{20}";
     private static final int PIECE_BYTES = 1 << 20;
     /// Above this number files are open only while they are read.
@@ -42,7 +38,10 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
     private final Disk disk;
     private final KeyReader keyReader;
     private final ArrayList<KeptFile> files = new ArrayList<>();
-    private final Map<QueueKey, ArrayList<KeptExtent>> extents = new HashMap<>();
+    private final KeptQueues queues = new KeptQueues(this);
+    private final KeptDamage damage;
+    private final KeptScrub scrub;
+    private final PeerCopies peerCopies;
     private final ArrayList<KeptFile> open = new ArrayList<>();
     private long nextSequence;
     private long bytes;
@@ -54,6 +53,9 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
         this.context = context;
         this.disk = context.disk().directory(DIRECTORY);
         this.keyReader = keyReader;
+        damage = new KeptDamage(context, disk, files);
+        scrub = new KeptScrub(context.clock(), this);
+        peerCopies = new PeerCopies(disk);
     }
 
     /// For files that are only given to others, or taken.
@@ -71,16 +73,42 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
     private void openAll() throws IOException {
         disk.delete(KeptDraft.NAME);
         disk.delete(KeptExchange.NAME);
+        var unopened = new ArrayList<String>();
         for (var name : disk.names()) {
-            if (name.equals(ArchivedIndex.NAME) || name.equals(ArchiveBlocks.NAME)) disk.delete(name);
+            if (isTemporary(name)) disk.delete(name);
             if (!name.matches(FILE_NAME)) continue;
             nextSequence = Long.parseLong(name) + 1;
-            add(KeptFile.open(disk, name)
-                    .orElseThrow(() -> new IOException("the file " + DIRECTORY + "/" + name
-                            + " is damaged, with messages of topics that are kept longer than the log. "
-                            + DataDirectory.REPLACEMENT)));
+            var file = KeptFile.open(disk, name);
+            if (file.isPresent()) add(file.get());
+            else unopened.add(name);
         }
+        for (var name : unopened) deleteIfReplaced(name);
+        damage.recover();
         measure();
+    }
+
+    private static boolean isTemporary(String name) {
+        return name.equals(ArchivedIndex.NAME) || name.equals(ArchiveBlocks.NAME) || name.startsWith(PeerCopies.PREFIX);
+    }
+
+    /// A power cut right after a repair may bring the damaged file back.
+    private void deleteIfReplaced(String name) throws IOException {
+        var shape = KeptFile.frame(disk, name);
+        if (shape.isEmpty() || !isCoveredByYounger(shape.get(), name))
+            throw new IOException("the file " + DIRECTORY + "/" + name
+                    + " is damaged, with messages of topics that are kept longer than the log. "
+                    + DataDirectory.REPLACEMENT);
+        disk.delete(name);
+    }
+
+    private boolean isCoveredByYounger(KeptShape shape, String name) {
+        long position = shape.from();
+        while (position < shape.to()) {
+            var younger = fileAt(position).filter(file -> file.name().compareTo(name) > 0);
+            if (younger.isEmpty()) return false;
+            position = younger.get().to();
+        }
+        return true;
     }
 
     /// Sets where the records are of which only the index is here. `isOpen`: more files are to be archived, each whole.
@@ -95,6 +123,32 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
 
     KeyReader keyReader() {
         return keyReader;
+    }
+
+    KeptDamage damage() {
+        return damage;
+    }
+
+    KeptScrub scrub() {
+        return scrub;
+    }
+
+    PeerCopies peerCopies() {
+        return peerCopies;
+    }
+
+    /// The checksum of an archived file's index, if the archive is known to have the file.
+    OptionalInt indexChecksum(KeptFile file) {
+        return file.isArchived() ? archive.indexChecksum(file) : OptionalInt.empty();
+    }
+
+    /// Finds messages by queue and offset.
+    public OlderMessages queues() {
+        return queues;
+    }
+
+    public boolean isEmpty() {
+        return files.isEmpty();
     }
 
     /// Finds messages by key.
@@ -121,9 +175,9 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
         for (var other : List.copyOf(files)) {
             if (other.to() <= from || other.from() >= to) continue;
             use(other);
-            if (other.from() >= from && other.to() <= to) remove(other);
-            else if (other.from() >= from) other.cutBelow(to);
-            else if (other.to() <= to) other.cutTo(from);
+            if (other.from() >= from && other.to() <= to) remove(other, true);
+            else if (other.from() >= from) other.cutBelow(to, why -> unreadable(other, why));
+            else if (other.to() <= to) other.cutTo(from, why -> unreadable(other, why));
             else split(other, from, to);
         }
         insert(file);
@@ -133,34 +187,27 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
     /// Replicas end their files at different positions, so one of another replica may lie in the middle of this one.
     private void split(KeptFile file, long from, long to) {
         var rest = file.copy();
-        file.cutTo(from);
+        file.cutTo(from, why -> unreadable(file, why));
         use(rest);
-        rest.cutBelow(to);
+        rest.cutBelow(to, why -> unreadable(file, why));
         insert(rest);
     }
 
     private void insert(KeptFile file) {
         files.add(lastFrom(file.from()) + 1, file);
-        for (var extent : file.extents()) if (extent.firstOffset() < extent.end()) add(extent);
+        queues.add(file);
     }
 
-    private void add(KeptExtent extent) {
-        var all = extents.computeIfAbsent(extent.queue(), _ -> new ArrayList<>());
-        all.removeIf(other -> other.firstOffset() == other.end());
-        all.add(extentOf(all, extent.firstOffset()) + 1, extent);
-    }
-
-    /// If a power cut brings the file back it is deleted again.
-    private void remove(KeptFile file) throws IOException {
+    /// If a power cut brings the file back it is deleted again. `isReplaced`: a younger file has its messages.
+    private void remove(KeptFile file, boolean isReplaced) throws IOException {
         files.remove(file);
         open.remove(file);
         file.rest();
-        for (var extent : file.extents())
-            extents.computeIfPresent(extent.queue(), (_, all) -> {
-                all.remove(extent);
-                return all.isEmpty() ? null : all;
-            });
-        if (files.stream().noneMatch(other -> other.name().equals(file.name()))) disk.delete(file.name());
+        queues.remove(file);
+        scrub.forget(file);
+        if (files.stream().anyMatch(other -> other.name().equals(file.name()))) return;
+        disk.delete(file.name());
+        damage.deleted(file, isReplaced);
     }
 
     /// Deletes files that have nothing any more that is served, as these starts of topics say. Returns how many.
@@ -183,27 +230,22 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
 
     /// Nothing of these files is served.
     void delete(List<KeptFile> gone) throws IOException {
-        for (var file : gone) remove(file);
+        for (var file : gone) remove(file, false);
         if (!gone.isEmpty()) measure();
     }
 
-    /// The first file in which something could not be read.
-    Optional<KeptFile> damaged() {
-        return files.stream().filter(KeptFile::isDamaged).findFirst();
-    }
-
-    /// How far messages are kept here. Without a last file that can be read: nothing.
+    /// How far messages are kept here. Nothing, if the last one turns out to be damaged now.
     KeptPoint point() {
         if (files.isEmpty()) return KeptPoint.NOTHING;
         long end = files.getLast().to();
         int number = files.size() - 1;
-        while (number >= 0 && files.get(number).isArchived()) number--;
+        while (number >= 0 && (files.get(number).isArchived() || damage.has(files.get(number)))) number--;
         if (number < 0) return new KeptPoint(end, -1, 0);
         try {
             long record = lastRecord(files.get(number));
             return new KeptPoint(end, record, RecordLayout.crc(files.get(number).record(record, archive), 0));
         } catch (IOException e) {
-            LOG.error("the last kept message cannot be read why={}", e.toString());
+            unreadable(files.get(number), e);
             return KeptPoint.NOTHING;
         }
     }
@@ -231,14 +273,14 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
         }
     }
 
-    /// Bytes of a file for another member.
-    MemorySegment piece(KeptFile file, long offset, int mostBytes) throws CorruptRecordException {
+    /// Bytes of a file for another member. A damaged file is sent, too: the receiver notices, and may need what is
+    /// sound in it. Empty for the damaged index of an archived file, which a receiver cannot always check.
+    Optional<MemorySegment> piece(KeptFile file, long offset, int mostBytes) {
         use(file);
-        try {
-            return file.piece(offset, mostBytes);
-        } catch (IOException e) {
-            throw new CorruptRecordException(-1, "kept/" + file.name() + " cannot be read: " + e);
-        }
+        var piece = MemorySegment.ofArray(new byte[(int) Math.min(mostBytes, file.bytes() - offset)]);
+        SectorSalvage.read(file::read, offset, piece);
+        scrub.sending(file, offset, piece);
+        return damage.has(file) && indexChecksum(file).isPresent() ? Optional.empty() : Optional.of(piece);
     }
 
     /// Deletes everything.
@@ -250,8 +292,8 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
     List<KeptWaste.Load> loads(ToLongFunction<QueueKey> minOffset) {
         var loads = new ArrayList<KeptWaste.Load>(files.size());
         for (var file : files) {
-            if (file.isArchived()) {
-                loads.add(KeptWaste.Load.ELSEWHERE);
+            if (file.isArchived() || damage.has(file)) {
+                loads.add(KeptWaste.Load.UNTOUCHED);
                 continue;
             }
             long served = 0;
@@ -286,7 +328,9 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
         if (number < 0) return false;
         var file = files.get(number);
         use(file);
-        return file.holds(position);
+        if (file.mayHold(position)) return true;
+        if (file.isArchived()) scrub.suspect(file);
+        return false;
     }
 
     @Override
@@ -297,14 +341,23 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
         try {
             use(file);
             return file.record(position, archive);
-        } catch (ArchivedRecordException e) {
-            throw e;
         } catch (CorruptRecordException e) {
-            file.damaged();
-            context.meter().add(StorageMetric.KEPT_RECORDS_DAMAGED, 1);
-            LOG.error("kept message damaged why={}", e.getMessage());
-            throw e;
+            recordFailed(file, position, e);
+            return peerCopies.record(position).orElseThrow(() -> e);
         }
+    }
+
+    /// With an archived file the fault may as well be the archive's, or the reader's: the scrubber finds out.
+    private void recordFailed(KeptFile file, long position, CorruptRecordException why) {
+        if (why instanceof ArchivedRecordException archived && archived.isOnItsWay()) return;
+        if (file.isArchived()) scrub.suspect(file);
+        else if (file.mayHold(position)) unreadable(file, why);
+    }
+
+    /// A reader has met damage in the file.
+    void unreadable(KeptFile file, IOException why) {
+        context.meter().add(StorageMetric.KEPT_RECORDS_DAMAGED, 1);
+        damage.found(file, String.valueOf(why.getMessage()));
     }
 
     /// Number of the file whose range has the position; -1 if there is none.
@@ -334,85 +387,11 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
     }
 
     /// Closes the file that was opened first, if many are.
-    private void use(KeptFile file) {
+    void use(KeptFile file) {
         if (file.isOpen()) return;
         open.remove(file);
         open.add(file);
-        if (open.size() <= MOST_OPEN) return;
-        try {
-            open.removeFirst().rest();
-        } catch (IOException e) {
-            LOG.warn("closing a file of kept messages failed why={}", e.toString());
-        }
-    }
-
-    // ---- queues
-
-    @Override
-    public boolean isEmpty() {
-        return files.isEmpty();
-    }
-
-    @Override
-    public long firstOffset(QueueKey queue, long start) {
-        for (var extent : extents.getOrDefault(queue, new ArrayList<>())) {
-            long first = extent.file().to() <= start ? extent.end() : firstAtOrAbove(extent, start);
-            if (first < extent.end()) return first;
-        }
-        return NOTHING;
-    }
-
-    /// Where the index is damaged some messages are served again that were too old.
-    private long firstAtOrAbove(KeptExtent extent, long start) {
-        use(extent.file());
-        try {
-            return extent.firstAtOrAbove(start);
-        } catch (IOException e) {
-            damaged(extent, e);
-            return extent.firstOffset();
-        }
-    }
-
-    private void damaged(KeptExtent extent, IOException why) {
-        damaged(extent.file(), "queue " + extent.queue(), why);
-    }
-
-    /// A part of the file's index cannot be read.
-    void damaged(KeptFile file, String part, IOException why) {
-        file.damaged();
-        context.meter().add(StorageMetric.KEPT_RECORDS_DAMAGED, 1);
-        LOG.error("index of kept messages damaged part={} why={}", part, why.toString());
-    }
-
-    @Override
-    public List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount) {
-        var found = new ArrayList<QueueEntry>();
-        var all = extents.getOrDefault(queue, new ArrayList<>());
-        for (int i = extentOf(all, queueOffset); i >= 0 && i < all.size() && found.size() < maxCount; i++) {
-            var extent = all.get(i);
-            long next = queueOffset + found.size();
-            if (next < extent.firstOffset() || next >= extent.end()) break;
-            use(extent.file());
-            try {
-                extent.read(next, maxCount - found.size(), found);
-            } catch (IOException e) {
-                damaged(extent, e);
-                return found;
-            }
-        }
-        return found;
-    }
-
-    /// The last extent that begins at or before the offset; -1 if there is none.
-    private static int extentOf(List<KeptExtent> all, long queueOffset) {
-        int low = -1;
-        int high = all.size() - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >> 1;
-            if (all.get(middle).firstOffset() <= queueOffset) low = middle;
-            else high = middle - 1;
-        }
-        return low;
+        if (open.size() > MOST_OPEN) open.removeFirst().rest();
     }
 
     /// Replaces what is kept in one shard's directory by what another has, which is only read. Durable on return.
@@ -439,13 +418,7 @@ public final class KeptMessages implements OlderRecords, OlderMessages, AutoClos
 
     @Override
     public void close() {
-        for (var file : open) {
-            try {
-                file.rest();
-            } catch (IOException e) {
-                LOG.warn("closing a file of kept messages failed why={}", e.toString());
-            }
-        }
+        open.forEach(KeptFile::rest);
         open.clear();
     }
 }

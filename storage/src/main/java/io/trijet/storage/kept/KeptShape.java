@@ -87,8 +87,18 @@ record KeptShape(
         return frame;
     }
 
+    /// True if a file of this shape, whole or without its records, has this size.
+    boolean fits(long bytes) {
+        return fileBytes() == bytes || indexFileBytes() == bytes;
+    }
+
     /// Empty if the bytes are not the frame of a file of `fileBytes`.
     static Optional<KeptShape> decode(MemorySegment frame, long fileBytes) {
+        return decode(frame).filter(shape -> shape.fits(fileBytes));
+    }
+
+    /// Empty if the bytes are not a sound frame.
+    static Optional<KeptShape> decode(MemorySegment frame) {
         boolean isSound = frame.get(INT, 0) == MAGIC && frame.get(INT, CRC) == KeptFile.checksum(frame.asSlice(FROM));
         if (!isSound) return Optional.empty();
         var shape = new KeptShape(
@@ -101,7 +111,6 @@ record KeptShape(
                 frame.get(INT, TABLE_BYTES),
                 frame.get(INT, TABLE_CRC),
                 frame.get(INT, WHOLE_CRC));
-        boolean fits = shape.fileBytes() == fileBytes || shape.indexFileBytes() == fileBytes;
-        return fits ? Optional.of(shape) : Optional.empty();
+        return Optional.of(shape);
     }
 }

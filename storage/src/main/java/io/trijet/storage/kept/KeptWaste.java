@@ -15,8 +15,8 @@ final class KeptWaste {
     /// or
     /// parts that another file has.
     record Load(long dataBytes, long servedBytes, boolean isInOrder) {
-        /// Of a file whose records are in the archive: it stays as it is.
-        static final Load ELSEWHERE = new Load(Long.MAX_VALUE, Long.MAX_VALUE, true);
+        /// Of a file that is damaged, or whose records are in the archive: it stays as it is.
+        static final Load UNTOUCHED = new Load(Long.MAX_VALUE, Long.MAX_VALUE, true);
 
         private boolean isWasteful() {
             return servedBytes < dataBytes / 2;

@@ -3,6 +3,7 @@ package io.trijet.storage.kept;
 
 import io.trijet.environment.Disk.DiskFile;
 import io.trijet.environment.Disk.Forced;
+import io.trijet.environment.Lane.Timer;
 import io.trijet.storage.CommitLog;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.StorageMetric;
@@ -34,6 +35,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     private static final long PAUSE_NANOS = Duration.ofMillis(2).toNanos();
 
+    /// While a file is damaged, so often it is seen whether its repair can go on.
+    private static final long REPAIR_EVERY_NANOS = Duration.ofMillis(500).toNanos();
+
     private final StorageContext context;
     private final CommitLog log;
     private final ConsumeQueues queues;
@@ -50,8 +54,13 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     /// What was copied before its time, for a new replica.
     private Shared shared = new Shared(0, Set.of());
 
-    /// False once the last file was found damaged: what comes goes to a file of its own.
-    private boolean mayContinue = true;
+    /// The damaged file that `copying` writes again; null if it does something else.
+    private @Nullable KeptFile repairing;
+
+    /// Null while no file is damaged.
+    private @Nullable Timer repairTimer;
+    /// A repair leaves out what is not served, so it waits until the shard has first deleted by that knowledge.
+    private boolean mayRepair;
 
     private boolean isFullTold;
 
@@ -76,7 +85,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         this.sizes = KeptCopy.Sizes.of(segmentBytes);
         this.failed = failed;
         log.continueInto(kept);
-        queues.continueInto(kept);
+        kept.damage().onFound(this::repairSoon);
+        log.scrubAlso(kept.scrub());
+        queues.continueInto(kept.queues());
     }
 
     /// What the kept messages take on the disk.
@@ -119,7 +130,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     }
 
     private KeptCopy.Sources sources() {
-        return new KeptCopy.Sources(log, queues, kept, sizes, mayContinue);
+        return new KeptCopy.Sources(log, queues, kept, sizes);
     }
 
     /// A topic that is kept longer begins where the log once did; others, if anywhere, further on. Which ones these
@@ -151,11 +162,13 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     public void awaitState() {
         drop();
         awaitsState = true;
+        mayRepair = false;
     }
 
     /// The log or the queues are not what they were: what is being copied is void.
     public void forget() {
         awaitsState = false;
+        mayRepair = false;
         drop();
     }
 
@@ -164,6 +177,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         shared = new Shared(0, Set.of());
         var copy = copying;
         copying = null;
+        repairing = null;
         if (copy == null) return;
         try {
             copy.giveUp();
@@ -174,7 +188,9 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     /// Deletes files of which nothing is served any more.
     public void deleteUnserved() throws IOException {
-        if (kept.isEmpty() || !knowsTopics()) return;
+        if (!knowsTopics()) return;
+        mayRepair = true;
+        repairSoon();
         int count = kept.deleteBelow(queues.topicStarts());
         if (count > 0) LOG.info("files of kept messages deleted count={}", count);
     }
@@ -184,21 +200,47 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         return !awaitsState && queues.logStart() >= log.startPosition();
     }
 
+    private void repairSoon() {
+        if (repairTimer != null || !mayRepair || kept.damage().damaged().isEmpty()) return;
+        repairTimer = context.lane().at(context.clock().nanos() + REPAIR_EVERY_NANOS, () -> {
+            repairTimer = null;
+            try {
+                repair();
+                repairSoon();
+            } catch (IOException e) {
+                failed.accept(e);
+            }
+        });
+    }
+
+    /// Writes a damaged file again, from what is sound in it and in the copies from other replicas.
+    private void repair() throws IOException {
+        if (copying != null || !mayRepair || !knowsTopics()) return;
+        // A file from another member may reach further than the queues, which say what is copied.
+        var damaged = kept.damage().nextToRewrite(queues.position());
+        if (damaged.isEmpty()) return;
+        repairing = damaged.get();
+        rewrite(List.of(damaged.get()));
+    }
+
     /// Writes files again that take more room than they need. To be called when the log has nothing to delete: that
     /// would have to wait.
     public void compact() throws IOException {
         if (copying != null || kept.isEmpty() || !knowsTopics()) return;
         var waste = KeptWaste.find(kept.loads(queues::minOffset), sizes.mostBytes());
-        var files = List.copyOf(kept.files().subList(waste.first(), waste.end()));
-        if (waste.isEmpty() || files.stream().anyMatch(KeptFile::isDamaged)) return;
+        if (!waste.isEmpty()) rewrite(List.copyOf(kept.files().subList(waste.first(), waste.end())));
+    }
+
+    private void rewrite(List<KeptFile> files) throws IOException {
         try {
             var copy = KeptCopy.ofFiles(sources(), files);
             if (copy.isDone()) {
+                repairing = null;
                 kept.delete(files);
                 return;
             }
             copying = copy;
-            goOn(copy, () -> {});
+            goOn(copy, () -> repairing = null);
         } catch (CorruptRecordException e) {
             putOff(e);
         }
@@ -206,6 +248,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     @Override
     public void close() {
+        mayRepair = false;
+        if (repairTimer != null) repairTimer.cancel();
         drop();
         kept.close();
     }
@@ -235,14 +279,15 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     /// Until the next time: by then a record of the log may have been repaired, or have come in another's file.
     private void putOff(CorruptRecordException damage) {
-        if (damage instanceof ArchivedRecordException) {
-            drop();
-            return;
+        if (repairing != null) {
+            LOG.warn(
+                    "a kept file can be repaired only from another replica file={} why={}",
+                    repairing.path(),
+                    damage.getMessage());
+            kept.damage().stall(repairing);
         }
-        if (damage.position() < log.startPosition()) {
-            LOG.warn("a kept file is damaged, and the next one does not continue it why={}", damage.getMessage());
-            mayContinue = false;
-        } else {
+        // Damage in a kept file was recorded where it was read.
+        if (!(damage instanceof ArchivedRecordException) && damage.position() >= log.startPosition()) {
             LOG.warn(
                     "nothing is deleted from the log until a damaged record is kept, which other replicas may have; if"
                             + " none has it, lower the retention of its topic why={}",
@@ -272,6 +317,8 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                         Forced.then(
                                 () -> {
                                     if (copying == copy) named(copy, name, whenDone);
+                                    // Otherwise it would lie unchecked until the next start, and count then.
+                                    else kept.disk().delete(name);
                                 },
                                 failed));
     }

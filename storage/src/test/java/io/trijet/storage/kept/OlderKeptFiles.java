@@ -18,6 +18,18 @@ public final class OlderKeptFiles {
         return (int) shape(file).keysAt();
     }
 
+    public static int placesAt(byte[] file) {
+        return (int) shape(file).placesAt();
+    }
+
+    public static int entriesAt(byte[] file) {
+        return (int) shape(file).entriesAt();
+    }
+
+    public static int tableAt(byte[] file) {
+        return (int) shape(file).tableAt();
+    }
+
     public static byte[] withoutKeys(byte[] file) {
         var whole = MemorySegment.ofArray(file);
         var shape = shape(file);

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.kept;
+
+import io.trijet.environment.Disk;
+import io.trijet.storage.DamagedRange;
+import io.trijet.storage.StorageContext;
+import io.trijet.storage.StorageMetric;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The kept files that are known to be damaged, and how far their repair has come.
+///
+/// A damaged file is repaired by writing it again (`MessageKeeper`). If a message in it cannot be read the repair is
+/// *stalled* until copies from another replica are here (`PeerCopies`). A file stays damaged until it is replaced or
+/// deleted, also across a restart: an empty marker file says so.
+///
+/// Owned by the shard's lane.
+final class KeptDamage {
+    private static final Logger LOG = LoggerFactory.getLogger(KeptDamage.class);
+    private static final String MARKER = "damaged-";
+    /// A stalled repair is tried again without new copies, because the unreadable message may have expired.
+    private static final long RETRY_NANOS = Duration.ofMinutes(10).toNanos();
+
+    private final StorageContext context;
+    private final Disk disk;
+    private final List<KeptFile> files;
+    /// By file name.
+    private final Map<String, Mark> marks = new HashMap<>();
+
+    private Runnable whenFound = () -> {};
+
+    private static final class Mark {
+        final String why;
+        boolean isStalled;
+        long stalledNanos;
+
+        Mark(String why) {
+            this.why = why;
+        }
+    }
+
+    /// `files` is the live list of kept files.
+    KeptDamage(StorageContext context, Disk disk, List<KeptFile> files) {
+        this.context = context;
+        this.disk = disk;
+        this.files = files;
+    }
+
+    /// Sets the listener that runs when another file is found damaged.
+    void onFound(Runnable listener) {
+        whenFound = listener;
+    }
+
+    /// Reads the markers, once all files are open.
+    void recover() throws IOException {
+        for (var name : disk.names()) {
+            if (!name.startsWith(MARKER)) continue;
+            var file = files.stream().filter(one -> marker(one).equals(name)).findFirst();
+            if (file.isPresent()) found(file.get(), "it was found damaged before this start");
+            else disk.delete(name);
+        }
+    }
+
+    private static String marker(KeptFile file) {
+        return MARKER + file.name();
+    }
+
+    void found(KeptFile file, String why) {
+        if (has(file) || !files.contains(file)) return;
+        marks.put(file.name(), new Mark(why));
+        // Its records are not here, so it cannot be written again from itself.
+        if (file.isArchived()) stall(file);
+        context.meter().add(StorageMetric.DAMAGED_RANGES_FOUND, 1);
+        context.meter().set(StorageMetric.KEPT_FILES_DAMAGED, marks.size());
+        LOG.error("kept file damaged file={} position={} until={} why={}", file.path(), file.from(), file.to(), why);
+        whenFound.run();
+        try {
+            if (!disk.exists(marker(file))) disk.replace(marker(file), MemorySegment.ofArray(new byte[0]));
+        } catch (IOException e) {
+            // After a restart the scrubber finds it again.
+            LOG.warn("noting the damage of a kept file failed file={} why={}", file.path(), e.toString());
+        }
+    }
+
+    boolean has(KeptFile file) {
+        return marks.containsKey(file.name());
+    }
+
+    /// The file was deleted. `isReplaced`: other files have its messages; otherwise these have expired.
+    void deleted(KeptFile file, boolean isReplaced) throws IOException {
+        if (marks.remove(file.name()) == null) return;
+        disk.delete(marker(file));
+        context.meter().set(StorageMetric.KEPT_FILES_DAMAGED, marks.size());
+        if (isReplaced) {
+            context.meter().add(StorageMetric.DAMAGE_REPAIRED, 1);
+            context.meter().add(StorageMetric.KEPT_FILES_REPAIRED, 1);
+        }
+        LOG.info("damaged kept file {} file={}", isReplaced ? "repaired" : "deleted", file.path());
+    }
+
+    /// The oldest file that is to be written again now, of those that end at or below `position`.
+    Optional<KeptFile> nextToRewrite(long position) {
+        long now = context.clock().nanos();
+        return damaged().stream()
+                .filter(file -> file.to() <= position)
+                .filter(file -> !isStalled(file) || now - mark(file).stalledNanos >= RETRY_NANOS)
+                .findFirst();
+    }
+
+    /// Writing the file again has failed at a message that cannot be read here.
+    void stall(KeptFile file) {
+        if (!has(file)) return;
+        mark(file).isStalled = true;
+        mark(file).stalledNanos = context.clock().nanos();
+    }
+
+    /// Copies of records in `[from, to)` have come.
+    void resume(long from, long to) {
+        for (var file : damaged()) if (file.from() < to && from < file.to()) mark(file).isStalled = false;
+    }
+
+    boolean isStalled(KeptFile file) {
+        return has(file) && mark(file).isStalled;
+    }
+
+    private Mark mark(KeptFile file) {
+        var mark = marks.get(file.name());
+        if (mark == null) throw new IllegalStateException(file.path() + " is not damaged");
+        return mark;
+    }
+
+    /// Oldest first.
+    List<KeptFile> damaged() {
+        return marks.isEmpty() ? List.of() : files.stream().filter(this::has).toList();
+    }
+
+    List<DamagedRange> ranges() {
+        return damaged().stream()
+                .map(file -> new DamagedRange(file.path(), file.from(), file.to(), mark(file).why))
+                .toList();
+    }
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.kept;
+
+import io.trijet.storage.index.OlderMessages;
+import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.index.QueueKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Finds kept messages by queue and offset, across files. Owned by the shard's lane.
+final class KeptQueues implements OlderMessages {
+    private final KeptMessages kept;
+    /// Each list is ordered by first offset.
+    private final Map<QueueKey, ArrayList<KeptExtent>> extents = new HashMap<>();
+
+    KeptQueues(KeptMessages kept) {
+        this.kept = kept;
+    }
+
+    void add(KeptFile file) {
+        for (var extent : file.extents()) {
+            if (extent.firstOffset() == extent.end()) continue;
+            var all = extents.computeIfAbsent(extent.queue(), _ -> new ArrayList<>());
+            all.removeIf(other -> other.firstOffset() == other.end());
+            all.add(extentOf(all, extent.firstOffset()) + 1, extent);
+        }
+    }
+
+    void remove(KeptFile file) {
+        for (var extent : file.extents())
+            extents.computeIfPresent(extent.queue(), (_, all) -> {
+                all.remove(extent);
+                return all.isEmpty() ? null : all;
+            });
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return kept.isEmpty();
+    }
+
+    /// Where the index is damaged at `start`, the queue begins with the damaged entries.
+    @Override
+    public long firstOffset(QueueKey queue, long start) {
+        for (var extent : extents.getOrDefault(queue, new ArrayList<>())) {
+            if (extent.file().to() <= start) continue;
+            kept.use(extent.file());
+            long first = extent.boundary(start, why -> kept.unreadable(extent.file(), why))
+                    .low();
+            if (first < extent.end()) return first;
+        }
+        return NOTHING;
+    }
+
+    @Override
+    public List<QueueEntry> get(QueueKey queue, long queueOffset, int maxCount) {
+        var found = new ArrayList<QueueEntry>();
+        var all = extents.getOrDefault(queue, new ArrayList<>());
+        while (found.size() < maxCount) {
+            long next = queueOffset + found.size();
+            int number = extentOf(all, next);
+            if (number < 0 || !all.get(number).has(next)) break;
+            if (!read(all.get(number), queueOffset, maxCount, found)) break;
+        }
+        return found;
+    }
+
+    /// Continues `found`, which begins at `queueOffset`. False if it has come to an entry that cannot be read.
+    private boolean read(KeptExtent extent, long queueOffset, int maxCount, List<QueueEntry> found) {
+        kept.use(extent.file());
+        try {
+            extent.read(queueOffset + found.size(), maxCount - found.size(), found);
+            return true;
+        } catch (IOException e) {
+            kept.unreadable(extent.file(), e);
+            var copy = kept.peerCopies().entry(extent.file(), extent.queue(), queueOffset + found.size());
+            copy.ifPresent(found::add);
+            return copy.isPresent();
+        }
+    }
+
+    /// The last extent that begins at or before the offset; -1 if there is none.
+    private static int extentOf(List<KeptExtent> all, long queueOffset) {
+        int low = -1;
+        int high = all.size() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >> 1;
+            if (all.get(middle).firstOffset() <= queueOffset) low = middle;
+            else high = middle - 1;
+        }
+        return low;
+    }
+}

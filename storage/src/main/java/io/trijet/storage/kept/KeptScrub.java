@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.kept;
+
+import io.trijet.environment.Clock;
+import io.trijet.storage.DamagedRange;
+import io.trijet.storage.ScrubbedFiles;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Finds damage in kept files by their checksums: in the steps that the log's scrubber takes, and in what is read for
+/// other members anyway.
+///
+/// Owned by the shard's lane.
+final class KeptScrub implements ScrubbedFiles {
+    /// A client can cast suspicion at will, with a message id that does not exist.
+    private static final long SUSPECT_EVERY_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private final Clock clock;
+    private final KeptMessages kept;
+    private final ArrayDeque<Scan> pass = new ArrayDeque<>();
+    private final ArrayDeque<Scan> suspects = new ArrayDeque<>();
+    /// By file name: when it was last suspected.
+    private final Map<String, Long> suspectedNanos = new HashMap<>();
+    /// By file name: how far it was checked while other members read it.
+    private final Map<String, KeptCheck> transfers = new HashMap<>();
+
+    private Runnable whenSuspected = () -> {};
+
+    private record Scan(KeptFile file, KeptCheck check) {
+        Scan(KeptFile file) {
+            this(file, new KeptCheck(file.bytes()));
+        }
+    }
+
+    KeptScrub(Clock clock, KeptMessages kept) {
+        this.clock = clock;
+        this.kept = kept;
+    }
+
+    @Override
+    public void onSuspect(Runnable listener) {
+        whenSuspected = listener;
+    }
+
+    /// A read failed that may or may not be the fault of this file.
+    void suspect(KeptFile file) {
+        var last = suspectedNanos.get(file.name());
+        if (last != null && clock.nanos() - last < SUSPECT_EVERY_NANOS) return;
+        if (suspects.stream().anyMatch(scan -> scan.file.equals(file))) return;
+        suspectedNanos.put(file.name(), clock.nanos());
+        suspects.add(new Scan(file));
+        whenSuspected.run();
+    }
+
+    @Override
+    public boolean hasSuspects() {
+        return !suspects.isEmpty();
+    }
+
+    @Override
+    public void beginPass() {
+        pass.clear();
+        for (var file : kept.files()) pass.add(new Scan(file));
+    }
+
+    @Override
+    public boolean isPassDone() {
+        return pass.isEmpty();
+    }
+
+    @Override
+    public long checkNext(MemorySegment buffer) {
+        var scans = hasSuspects() ? suspects : pass;
+        var scan = scans.peek();
+        if (scan == null) return 0;
+        long bytes = kept.damage().has(scan.file) ? 0 : read(scan, buffer);
+        if (scan.check.isDone() || kept.damage().has(scan.file)) scans.remove();
+        return bytes;
+    }
+
+    private long read(Scan scan, MemorySegment buffer) {
+        var file = scan.file;
+        long offset = scan.check.position();
+        var piece = buffer.asSlice(0, Math.min(buffer.byteSize(), file.bytes() - offset));
+        try {
+            kept.use(file);
+            if (offset == 0) file.checkSize();
+            file.read(offset, piece);
+            add(file, scan.check, piece);
+        } catch (IOException e) {
+            kept.damage().found(file, "it cannot be read at offset " + offset + ": " + e.getMessage());
+        }
+        return piece.byteSize();
+    }
+
+    private void add(KeptFile file, KeptCheck check, MemorySegment piece) {
+        check.add(piece);
+        if (!check.isDone()) return;
+        check.fault(file.shape(), kept.indexChecksum(file))
+                .ifPresent(why -> kept.damage().found(file, why));
+    }
+
+    /// These bytes of the file, from `offset` on, are about to be sent. Members read a file in order, so its damage is
+    /// known before its last piece leaves.
+    void sending(KeptFile file, long offset, MemorySegment bytes) {
+        if (offset == 0) transfers.computeIfAbsent(file.name(), _ -> new KeptCheck(file.bytes()));
+        var check = transfers.get(file.name());
+        if (check == null || check.position() < offset) return;
+        add(file, check, bytes.asSlice(Math.min(bytes.byteSize(), check.position() - offset)));
+        if (check.isDone()) transfers.remove(file.name());
+    }
+
+    /// The file is no longer listed.
+    void forget(KeptFile file) {
+        pass.removeIf(scan -> scan.file.equals(file));
+        suspects.removeIf(scan -> scan.file.equals(file));
+        suspectedNanos.remove(file.name());
+        transfers.remove(file.name());
+    }
+
+    @Override
+    public List<DamagedRange> damage() {
+        return kept.damage().ranges();
+    }
+}

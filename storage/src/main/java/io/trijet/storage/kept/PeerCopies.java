@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.storage.kept;
+
+import io.trijet.environment.Disk;
+import io.trijet.storage.index.QueueEntry;
+import io.trijet.storage.index.QueueKey;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Kept files of other replicas that are here for a repair. What a damaged file cannot return is read from them.
+///
+/// They never replace a file: they may begin and end elsewhere, have other topics, or be damaged themselves. Each
+/// record and each index entry has a checksum of its own, so one sound copy of each is enough. They are temporary, and
+/// a start deletes them.
+///
+/// Owned by the shard's lane.
+final class PeerCopies {
+    /// Their names begin so.
+    static final String PREFIX = "peer-";
+
+    private final Disk disk;
+    private final List<KeptFile> copies = new ArrayList<>();
+
+    PeerCopies(Disk disk) {
+        this.disk = disk;
+    }
+
+    /// Takes over the file with this name, unless it cannot be opened.
+    void add(String name) throws IOException {
+        var own = PREFIX + copies.size();
+        disk.rename(name, own);
+        var copy = KeptFile.open(disk, own);
+        if (copy.isPresent()) copies.add(copy.get());
+        else disk.delete(own);
+    }
+
+    void clear() throws IOException {
+        for (var copy : copies) disk.delete(copy.name());
+        copies.clear();
+    }
+
+    /// The record that has the byte at `position`, checked.
+    Optional<MemorySegment> record(long position) {
+        for (var copy : copies) {
+            if (position < copy.from() || position >= copy.to()) continue;
+            var found = read(copy, () -> copy.record(position, ArchivedRecords.NONE));
+            if (found.isPresent()) return found;
+        }
+        return Optional.empty();
+    }
+
+    /// The entry that `damaged` has at this offset of the queue, checked.
+    Optional<QueueEntry> entry(KeptFile damaged, QueueKey queue, long queueOffset) {
+        var shape = damaged.shape();
+        for (var copy : copies) {
+            for (var extent : copy.extents()) {
+                if (!extent.queue().equals(queue) || !extent.has(queueOffset)) continue;
+                // A topic that was deleted and created again may have the same offset elsewhere in the log.
+                var found = read(copy, () -> extent.entry(queueOffset))
+                        .filter(entry -> shape.from() <= entry.record() && entry.record() < shape.to());
+                if (found.isPresent()) return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private interface Reading<T> {
+        T read() throws IOException;
+    }
+
+    /// Empty if this copy is damaged there, too.
+    private static <T> Optional<T> read(KeptFile copy, Reading<T> reading) {
+        try {
+            return Optional.of(reading.read());
+        } catch (IOException _) {
+            return Optional.empty();
+        } finally {
+            copy.rest();
+        }
+    }
+}
