@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.trijet.environment.Address;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
@@ -14,10 +15,10 @@ import io.trijet.grpc.wire.SendMessageResponse;
 import io.trijet.grpc.wire.SystemProperties;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
-import io.trijet.protocol.name.Language;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.name.Language;
 import io.trijet.server.grpc.BrokerCalls.Question;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Test;
 
 /// The queues in which a node stores the message groups of version 5 producers.
@@ -43,14 +43,19 @@ final class MessageGroupsTest {
         cluster = new SimulatedGrpcCluster();
         var broker = cluster.port(1).broker();
         RequestTaker requests = (frame, connection, shard) -> {
-            if (frame.code() == RequestCode.SEND_MESSAGE_V2) queueIds.add(Integer.valueOf(frame.fields().get("e")));
+            if (frame.code() == RequestCode.SEND_MESSAGE_V2)
+                queueIds.add(Integer.valueOf(frame.fields().get("e")));
             broker.handle(frame, connection, shard);
         };
         var timer = new EmbeddedChannel().eventLoop();
         calls = new BrokerCalls(requests, broker.access()::signed, broker.config()::shards, Limits.DEFAULT, timer);
         var types = new TopicTypes(broker::catalog);
         var routes = new Routes(calls, types, List::of, () -> cluster.now().toNanos());
-        producing = new Producing(calls, routes, types, new MessageRules(Limits.DEFAULT, broker.config().settings()::delays));
+        producing = new Producing(
+                calls,
+                routes,
+                types,
+                new MessageRules(Limits.DEFAULT, broker.config().settings()::delays));
     }
 
     private void resize(int queues) {
