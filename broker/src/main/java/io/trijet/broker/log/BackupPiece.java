@@ -5,6 +5,7 @@ import io.trijet.environment.Lane;
 import io.trijet.storage.Log;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.record.CorruptRecordException;
+import io.trijet.storage.record.RecordReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,12 +57,17 @@ public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefo
                         start(), safeEnd, from, termBefore(), MemorySegment.ofArray(found.toByteArray())));
         }
 
+        /// False at a damaged record: the log looks into it, and another replica has it.
         private boolean read(long next) {
             try (var view = log.view(next, (int) Math.min(STEP_BYTES, safeEnd - next))) {
-                found.writeBytes(view.bytes().toArray(ValueLayout.JAVA_BYTE));
+                var records = RecordReader.verifying(view.bytes(), next);
+                while (records.next())
+                    found.writeBytes(view.bytes()
+                            .asSlice(records.position() - next, records.size())
+                            .toArray(ValueLayout.JAVA_BYTE));
                 return true;
-            } catch (CorruptRecordException _) {
-                // The log looks into it; another replica has the record.
+            } catch (CorruptRecordException e) {
+                log.suspect(e.position());
                 return false;
             }
         }
