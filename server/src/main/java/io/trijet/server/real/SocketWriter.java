@@ -34,6 +34,7 @@ public final class SocketWriter {
 
     private boolean writeAsked;
     private long sent;
+    private long borrowed;
 
     SocketWriter(Channel channel, EventLoopPass passEnd) {
         this.channel = channel;
@@ -43,6 +44,11 @@ public final class SocketWriter {
     /// Bytes that were added and have not reached the socket. Any thread.
     public long queuedBytes() {
         return queued.get();
+    }
+
+    /// Of the queued bytes, those that were copied and so take memory. On the loop.
+    public long copiedBytes() {
+        return queued.get() - borrowed;
     }
 
     /// Bytes that reached the socket. On the loop.
@@ -67,8 +73,10 @@ public final class SocketWriter {
             handOver();
             long size = body.byteSize();
             queued.addAndGet(size);
+            borrowed += size;
             channel.write(Unpooled.wrappedBuffer(body.asByteBuffer())).addListener(_ -> {
                 left(size);
+                borrowed -= size;
                 whenDone.run();
             });
             askWrite();

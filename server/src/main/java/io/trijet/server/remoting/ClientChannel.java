@@ -44,6 +44,8 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
     private @Nullable ChannelHandlerContext context;
     private boolean receivedAny;
     private boolean closing;
+    /// The connection is closed for its unread answers: further ones are dropped.
+    private boolean isOverflowed;
     /// Bytes of a refused frame that are still to come.
     private long refusedBytes;
     private long unfinishedBytes;
@@ -84,6 +86,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
     public void channelActive(ChannelHandlerContext ctx) throws Exception {
         context = ctx;
         clients.opened(this);
+        connection.limitWith(this::hasRoom);
         super.channelActive(ctx);
     }
 
@@ -149,6 +152,23 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         if (isCrowded && !wasCrowded) meter.add(ServerMetric.CLIENT_READING_PAUSED, 1);
         if (isCrowded != wasCrowded) connection.reading(!isCrowded && !isQueued);
         return isCrowded || queued > limits.pauseBytes();
+    }
+
+    /// Answers to pops and forwarded requests come later, when a pause in reading no longer stops them.
+    private boolean hasRoom(long bytes) {
+        if (copiedBytes() > limits.outboundBytes()) overflow();
+        else if (!isOverflowed) clients.copying(bytes, limits.maxCopiedBytes());
+        return !isOverflowed;
+    }
+
+    /// The memory of the answers that wait for this client.
+    long copiedBytes() {
+        return isOverflowed ? 0 : outbox.copiedBytes();
+    }
+
+    void overflow() {
+        refuse(ServerMetric.CLIENT_STALLED_CLOSED, outbox.queuedBytes() + " bytes wait for it to read");
+        isOverflowed = true;
     }
 
     /// Bytes that wait for this client, as last reported to the loop's sum.

@@ -21,6 +21,8 @@ final class ClientChannels {
     private final LinkedHashSet<ClientChannel> open = new LinkedHashSet<>();
     private long unfinishedBytes;
     private long queuedBytes;
+    /// An upper bound, which is made exact when it reaches the limit.
+    private long copiedBytes;
     private boolean looking;
 
     ClientChannels(EventLoop loop, FairTurns turns, Clock clock) {
@@ -75,6 +77,18 @@ final class ClientChannels {
 
     long queuedBytes() {
         return queuedBytes;
+    }
+
+    /// An answer is about to be copied for a client. If the copies take more than `maxBytes`, the connection for
+    /// which most waits is closed.
+    void copying(long bytes, long maxBytes) {
+        if (copiedBytes > maxBytes)
+            copiedBytes = open.stream().mapToLong(ClientChannel::copiedBytes).sum();
+        if (copiedBytes > maxBytes)
+            open.stream()
+                    .max(Comparator.comparingLong(ClientChannel::copiedBytes))
+                    .ifPresent(ClientChannel::overflow);
+        copiedBytes += bytes;
     }
 
     long now() {

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,7 @@ final class NettyConnection implements Connection {
     private final SocketWriter outbox;
     private final Address remote;
     private final AtomicBoolean isLeaving = new AtomicBoolean();
+    private LongPredicate hasRoom = _ -> true;
 
     NettyConnection(Channel channel, SocketWriter outbox) {
         this.channel = channel;
@@ -46,10 +48,10 @@ final class NettyConnection implements Connection {
     @Override
     public void push(MemorySegment bytes) {
         if (channel.eventLoop().inEventLoop()) {
-            outbox.add(bytes);
+            add(bytes);
         } else {
             var copy = copyOf(bytes);
-            channel.eventLoop().execute(() -> outbox.add(copy));
+            channel.eventLoop().execute(() -> add(copy));
         }
     }
 
@@ -64,8 +66,21 @@ final class NettyConnection implements Connection {
     }
 
     private void pushHere(MemorySegment head, MemorySegment body, Runnable whenDone) {
-        outbox.add(head);
-        outbox.addBorrowed(body, whenDone);
+        if (add(head)) outbox.addBorrowed(body, whenDone);
+        else whenDone.run();
+    }
+
+    /// False if the bytes are dropped, and all that follow them.
+    private boolean add(MemorySegment bytes) {
+        if (!hasRoom.test(bytes.byteSize())) return false;
+        outbox.add(bytes);
+        return true;
+    }
+
+    /// `room` is asked before so many bytes are copied. Once it says no it closes the connection, and never says yes
+    /// again. On the loop.
+    void limitWith(LongPredicate room) {
+        hasRoom = room;
     }
 
     private static MemorySegment copyOf(MemorySegment bytes) {

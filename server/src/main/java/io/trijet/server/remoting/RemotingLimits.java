@@ -54,6 +54,11 @@ public record RemotingLimits(
         return total > totalOutboundBytes && queued > FAIR_BYTES;
     }
 
+    /// The most memory that the answers for all clients of a loop take before a connection is closed.
+    long maxCopiedBytes() {
+        return 2 * Math.max(totalOutboundBytes, outboundBytes);
+    }
+
     public RemotingLimits {
         if (connections < 1) throw new IllegalArgumentException("max-connections must be at least 1");
         if (filesKept < 0) throw new IllegalArgumentException("files-kept must not be negative");

@@ -575,6 +575,34 @@ class ListenerTest {
     }
 
     @Test
+    void late_answers_are_dropped_as_soon_as_they_pass_the_outbound_limit() throws Exception {
+        var queued = new LinkedBlockingQueue<Boolean>();
+        handler = (_, connection) -> {
+            for (int i = 0; i < 17; i++) connection.push(MemorySegment.ofArray(new byte[64 * 1024]));
+            queued.add(meter.count(ServerMetric.CLIENT_STALLED_CLOSED) == 0);
+            connection.push(MemorySegment.ofArray(new byte[1]));
+            queued.add(meter.count(ServerMetric.CLIENT_STALLED_CLOSED) == 0);
+        };
+        connect().getOutputStream().write(frame("pop"));
+        assertThat(List.of(queued.take(), queued.take())).containsExactly(true, false);
+    }
+
+    @Test
+    void late_answers_for_all_clients_together_close_the_heaviest() throws Exception {
+        var connections = new ArrayList<Connection>();
+        var closed = new LinkedBlockingQueue<Long>();
+        handler = (_, connection) -> {
+            connections.add(connection);
+            if (connections.size() < 3) return;
+            for (var each : connections) each.push(MemorySegment.ofArray(new byte[900 * 1024]));
+            connection.push(MemorySegment.ofArray(new byte[1]));
+            closed.add(meter.count(ServerMetric.CLIENT_STALLED_CLOSED));
+        };
+        for (int i = 0; i < 3; i++) connect().getOutputStream().write(frame("pop"));
+        assertThat(closed.take()).isEqualTo(1);
+    }
+
+    @Test
     void a_client_that_reads_slowly_gets_everything() throws Exception {
         handler = (_, connection) -> connection.push(MemorySegment.ofArray(new byte[64 * 1024]));
         var socket = connect();
