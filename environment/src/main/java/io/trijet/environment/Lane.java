@@ -26,6 +26,10 @@ public interface Lane {
     /// Runs `task` at or after `deadlineNanos` of the environment's clock. On the lane only.
     Timer at(long deadlineNanos, Runnable task);
 
+    /// Reports an exception that was caught and failed only this request. A server counts and logs it, and goes on.
+    /// In the simulator it fails the run, as if nobody had caught it. Any thread.
+    void requestFailed(String request, Throwable fault);
+
     /// True on the lane itself. For assertions.
     boolean isCurrent();
 

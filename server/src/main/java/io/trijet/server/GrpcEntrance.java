@@ -3,17 +3,22 @@ package io.trijet.server;
 
 import io.trijet.broker.BrokerNode;
 import io.trijet.environment.Address;
+import io.trijet.environment.Meter;
 import io.trijet.server.config.ServerConfig;
 import io.trijet.server.grpc.GrpcAddresses;
 import io.trijet.server.grpc.GrpcCertificate;
+import io.trijet.server.grpc.GrpcLimits;
 import io.trijet.server.grpc.GrpcPort;
+import io.trijet.server.grpc.GrpcTransport;
 import io.trijet.server.grpc.RequestTaker;
 import io.trijet.server.grpc.SharedPortTls;
 import io.trijet.server.real.EventLoops;
+import io.trijet.server.real.SystemClock;
 import io.trijet.server.remoting.Listener;
 import io.trijet.server.tls.NodeTls;
 import io.trijet.server.tls.TlsMode;
 import io.trijet.shard.config.Limit;
+import io.trijet.shard.config.NodeConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +35,11 @@ final class GrpcEntrance {
     private final EventLoops loops;
     private final NodeTls tls;
     private final Listener listener;
+    private final Meter meter;
     private volatile Optional<GrpcPort> port = Optional.empty();
 
-    GrpcEntrance(ServerConfig config, EventLoops loops, NodeTls tls, Listener listener) {
+    GrpcEntrance(ServerConfig config, EventLoops loops, NodeTls tls, Listener listener, Meter meter) {
+        this.meter = meter;
         this.config = config;
         this.loops = loops;
         this.tls = tls;
@@ -78,7 +85,13 @@ final class GrpcEntrance {
                 node.settings().protocol(),
                 node.settings().limits().count(Limit.MAX_CALLS_PER_CONNECTION),
                 () -> node.settings().delays(),
-                known);
-        return GrpcPort.open(listen, loops, new SharedPortTls(certificate, mayBePlain, listener::admits), parts);
+                () -> known.of(
+                        node.members().stream().map(NodeConfig.Member::node).toList()));
+        var limits = GrpcLimits.of(
+                config.remoting(),
+                node.settings().protocol().bodyBytes(),
+                Runtime.getRuntime().maxMemory() / config.loops().count());
+        var secured = new SharedPortTls(certificate, mayBePlain, listener::admits);
+        return GrpcPort.open(listen, new GrpcTransport(loops, secured, limits, new SystemClock(), meter), parts);
     }
 }

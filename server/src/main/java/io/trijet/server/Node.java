@@ -108,6 +108,7 @@ public final class Node implements AutoCloseable {
             Registrations registrations,
             Optional<Archive> archive,
             AtomicReference<ProcessFacts> facts,
+            Meter meter,
             Consumer<Throwable> whenFailed) {
         this.config = config;
         this.loops = loops;
@@ -121,7 +122,7 @@ public final class Node implements AutoCloseable {
         this.facts = facts;
         this.beginning = new Beginning(config, loops, network);
         this.ports = new ShardPorts(config, listener, this::handle);
-        this.grpc = new GrpcEntrance(config, loops, tls, listener);
+        this.grpc = new GrpcEntrance(config, loops, tls, listener, meter);
         this.addedNames = new AddedBrokerNames(whenFailed);
         this.member = config.memberAddresses().listen();
     }
@@ -138,6 +139,7 @@ public final class Node implements AutoCloseable {
         var lastFailure = lastFailure(config, meter);
         var tls = tls(config, meter);
         var loops = new EventLoops(config.loops().count(), clock, config.loops().laneLimit(), whenFailed);
+        loops.failedRequests().countIn(meter);
         var network =
                 new TcpNetwork(loops, config.memberAddresses(), tls.members(), MemberLimits.DEFAULT, clock, meter);
         var archive = config.archive().map(settings -> Archive.open(settings, meter));
@@ -175,9 +177,21 @@ public final class Node implements AutoCloseable {
                 tls,
                 () -> Objects.requireNonNull(facts.get()),
                 new PrometheusText(registry),
-                meter);
+                meter,
+                loops.failedRequests());
         var node = new Node(
-                config, loops, detector, tls, network, listener, http, registrations, archive, facts, whenFailed);
+                config,
+                loops,
+                detector,
+                tls,
+                network,
+                listener,
+                http,
+                registrations,
+                archive,
+                facts,
+                meter,
+                whenFailed);
         handed.set(node);
         QuotaMetrics.register(
                 registry, () -> node.broker().map(BrokerNode::quotaExcesses).orElse(List.of()));

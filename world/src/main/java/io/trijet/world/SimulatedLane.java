@@ -16,6 +16,7 @@ public final class SimulatedLane implements Lane {
     private final VirtualClock clock;
     private final int capacity;
     private final Consumer<Throwable> whenFailed;
+    private Consumer<Throwable> whenRequestFailed = SimulatedLane::rethrow;
     private int offered;
     private boolean isEnded;
 
@@ -71,6 +72,16 @@ public final class SimulatedLane implements Lane {
         var alarm = new Alarm(task);
         alarm.happening = world.at(clock.worldNanos(deadlineNanos), () -> post(alarm));
         return alarm;
+    }
+
+    @Override
+    public void requestFailed(String request, Throwable fault) {
+        whenRequestFailed.accept(fault);
+    }
+
+    /// For tests of what a server does after such a fault. By default it is thrown again, and ends the lane.
+    public void whenRequestFailed(Consumer<Throwable> changed) {
+        whenRequestFailed = changed;
     }
 
     @Override

@@ -24,7 +24,7 @@ final class ArchiveWait {
         long waitedNanos = context.clock().nanos() - exchange.request().arrivedNanos();
         boolean isInTime = waitedNanos < context.config().limits().get(Limit.REQUEST_BUDGET);
         if (archived.isOnItsWay() && isInTime) {
-            context.after(PAUSE_NANOS, again);
+            context.after(PAUSE_NANOS, () -> exchange.guard(again));
             return;
         }
         whenOver.run();

@@ -22,6 +22,7 @@ import io.trijet.shard.config.NodeList;
 import io.trijet.shard.forward.ShardEndpoint;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.RequestGuard;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptAnswer;
@@ -94,8 +95,11 @@ public final class ReplicaHandle implements ShardEndpoint {
     @Override
     public void find(Request.OfMessage request, ArrivedRequest by, Lane asker, Consumer<Found> whenFound) {
         lane.post(() -> {
-            var found = services.storage().finder().find(request, by);
-            asker.post(() -> whenFound.accept(found));
+            boolean isDone = replica.guard().run(by.command(), () -> {
+                var found = services.storage().finder().find(request, by);
+                asker.post(() -> whenFound.accept(found));
+            });
+            if (!isDone) asker.post(() -> whenFound.accept(new Found.Refused(RequestGuard.FAILED)));
         });
     }
 
@@ -116,7 +120,9 @@ public final class ReplicaHandle implements ShardEndpoint {
     }
 
     public void judgeNodes(NodeList next, Consumer<Optional<String>> refusal) {
-        lane.post(() -> refusal.accept(ClusterFeatures.clusterMembers(services).objection(next)));
+        query(
+                "check of a node list",
+                () -> refusal.accept(ClusterFeatures.clusterMembers(services).objection(next)));
     }
 
     /// The cluster has these nodes now: see `Replication.become`.
@@ -151,22 +157,27 @@ public final class ReplicaHandle implements ShardEndpoint {
         });
     }
 
+    /// An operator's request that only reads. If it throws there is no outcome, and its caller times out.
+    private void query(String request, Runnable step) {
+        lane.post(() -> replica.guard().run(request, step));
+    }
+
     public void checksum(long from, long to, ChecksumCaller caller) {
         lane.post(() -> checksums.ask(from, to, caller));
     }
 
     public void unserved(long from, Consumer<UnservedMessages> whenRead) {
-        lane.post(() -> whenRead.accept(UnservedMessages.read(log, replication, from)));
+        query("unserved messages", () -> whenRead.accept(UnservedMessages.read(log, replication, from)));
     }
 
     public void queuePage(QueuePage.Wanted wanted, Consumer<QueuePage> whenRead) {
         var storage = services.storage();
         var source = new QueuePage.Source(storage.queues(), storage.times(), storage.finder());
-        lane.post(() -> QueuePage.read(services.context(), source, wanted, whenRead));
+        query("queue page", () -> QueuePage.read(services.context(), source, wanted, whenRead));
     }
 
     public void backupPiece(long from, Consumer<BackupPiece> whenRead) {
-        lane.post(() -> BackupPiece.read(log, lane, replication.safeEnd(), from, whenRead));
+        query("backup piece", () -> BackupPiece.read(log, lane, replication.safeEnd(), from, whenRead));
     }
 
     public void kept(KeptAsk ask, Consumer<KeptAnswer> whenRead) {

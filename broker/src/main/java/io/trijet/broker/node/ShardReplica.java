@@ -12,6 +12,7 @@ import io.trijet.replication.Replication;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.config.Limit;
+import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.StateMachine;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class ShardReplica implements Replication.Listener {
     private final SharedCatalog catalog;
     private final DerivedState derived;
     private final ShardPublisher publisher;
+    private final RequestGuard guard;
     private final RequestProcessor requests;
     private final ViewPublisher views;
     private Leadership leadership = new Leadership.Following(0, Optional.empty());
@@ -63,6 +65,7 @@ final class ShardReplica implements Replication.Listener {
         machine = services.state().machine();
         derived = new DerivedState(parts);
         publisher = new ShardPublisher(parts);
+        guard = new RequestGuard(context.lane(), appender::appendCount);
         requests = new RequestProcessor(
                 context,
                 services.leadership(),
@@ -71,10 +74,15 @@ final class ShardReplica implements Replication.Listener {
                         services.node().detector(),
                         services.node().requests().parked()),
                 parts.handlers(),
+                guard,
                 this::isServing);
         views = new ViewPublisher(parts, this::isServing);
         // What a shard needs to know of topics is shown by the first shard.
         if (!context.isFirst()) catalog.listen(() -> context.lane().post(this::catalogChanged));
+    }
+
+    RequestGuard guard() {
+        return guard;
     }
 
     private void catalogChanged() {

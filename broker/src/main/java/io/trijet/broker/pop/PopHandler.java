@@ -49,6 +49,7 @@ public final class PopHandler implements Feature {
     private final PopOffsets offsets;
     private final PopSource source;
     private final WaitingPops waiting;
+    private final PopMemory memory;
 
     public PopHandler(ShardContext context, PopParts parts, SubscriptionGroups groups) {
         this.context = context;
@@ -60,6 +61,8 @@ public final class PopHandler implements Feature {
         offsets = new PopOffsets(parts);
         waiting = new WaitingPops(context, parts, new Resumption());
         source = new PopSource(context, parts, offsets, dead, waiting);
+        memory = new PopMemory(
+                context.lane(), context.config().limits().count(Limit.MAX_WAITING_PULLS), this::serveDeferred);
     }
 
     @Override
@@ -147,11 +150,27 @@ public final class PopHandler implements Feature {
         return false;
     }
 
+    private void serveDeferred(PendingPop pop) {
+        if (parts.leadership().isHere()) serve(pop);
+        else pop.exchange().askAgain();
+    }
+
+    /// A step that throws has answered its pop with an error.
     private boolean step(PopSearch search, boolean isStale) {
+        boolean[] isServed = {true};
+        search.pop().exchange().guard(() -> isServed[0] = searchOn(search, isStale));
+        return isServed[0];
+    }
+
+    private boolean searchOn(PopSearch search, boolean isStale) {
         var pop = search.pop();
         var refusal = refusal(pop);
         if (refusal != null) {
             pop.exchange().answer(refusal);
+            return true;
+        }
+        if (memory.isFull() && !pop.onlyTells()) {
+            if (!memory.defer(pop)) tooMany(pop);
             return true;
         }
         long begunNanos = context.clock().nanos();
@@ -186,7 +205,13 @@ public final class PopHandler implements Feature {
                         begunNanos);
         context.meter().add(BrokerMetric.MESSAGES_OUT, batch.count());
         context.meter().add(BrokerMetric.MESSAGE_BYTES_OUT, batch.bytes());
-        propose(batch.change(), pop.exchange(), () -> pop.exchange().answer(batch.answer(source.left(request))));
+        var answer = whenStored(pop.exchange(), () -> pop.exchange().answer(batch.answer(source.left(request))));
+        AppendListener waiter = outcome -> {
+            memory.release(batch.bytes());
+            answer.told(outcome);
+        };
+        if (machine.propose(batch.change(), waiter)) memory.hold(batch.bytes());
+        else refuseAsFollower(pop.exchange());
         waiting.visibleAt(pop.key(), batch.dueMillis());
     }
 
@@ -224,10 +249,8 @@ public final class PopHandler implements Feature {
         for (; starts.size() - from > MAX_STARTS; from += MAX_STARTS)
             machine.propose(
                     new StateChange.OffsetsCommitted(starts.subList(from, from + MAX_STARTS)), AppendListener.NOBODY);
-        propose(
-                new StateChange.OffsetsCommitted(starts.subList(from, starts.size())),
-                pop.exchange(),
-                () -> serve(pop));
+        var last = new StateChange.OffsetsCommitted(starts.subList(from, starts.size()));
+        if (!machine.propose(last, whenStored(pop.exchange(), () -> serve(pop)))) refuseAsFollower(pop.exchange());
     }
 
     private @Nullable Response refusal(PendingPop pop) {
@@ -257,10 +280,8 @@ public final class PopHandler implements Feature {
                         + " max-invisible-per-group = " + most);
     }
 
-    private void propose(StateChange change, Exchange exchange, Runnable whenStored) {
-        AppendListener waiter =
-                outcome -> exchange.endStored(outcome, "leadership was lost while messages were popped", whenStored);
-        if (!machine.propose(change, waiter)) refuseAsFollower(exchange);
+    private static AppendListener whenStored(Exchange exchange, Runnable then) {
+        return outcome -> exchange.endStored(outcome, "leadership was lost while messages were popped", then);
     }
 
     private void refuseAsFollower(Exchange exchange) {

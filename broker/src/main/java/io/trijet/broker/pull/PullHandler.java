@@ -187,6 +187,10 @@ public final class PullHandler implements Feature {
     /// What it was admitted by may have changed while it waited: then it ends with nothing, also in the eyes of
     /// the client, which filters by what it wanted when it asked. The next pull is judged anew.
     private void serveAgain(PendingPull pulling, boolean first) {
+        pulling.exchange.guard(() -> serveIfStillAdmitted(pulling, first));
+    }
+
+    private void serveIfStillAdmitted(PendingPull pulling, boolean first) {
         var exchange = pulling.exchange;
         var revoked = access.revoked(pulling.access, exchange.request());
         if (revoked.isPresent()) exchange.answer(revoked.get());

@@ -5,6 +5,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Command.By;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Request;
@@ -20,6 +21,7 @@ import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.PendingRoom;
+import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.request.ResponseWriter;
 import java.lang.foreign.MemorySegment;
@@ -45,6 +47,7 @@ public final class RequestProcessor {
     private final ShardLeadership leadership;
     private final Elsewhere elsewhere;
     private final RequestHandlers handlers;
+    private final RequestGuard guard;
     private final ResponseWriter answers = new ResponseWriter();
     private final Consumer<ArrivedRequest> again = this::serve;
     private final PendingRequests pendingRequests;
@@ -58,7 +61,9 @@ public final class RequestProcessor {
             ShardLeadership leadership,
             Elsewhere elsewhere,
             RequestHandlers handlers,
+            RequestGuard guard,
             BooleanSupplier isServing) {
+        this.guard = guard;
         this.context = context;
         this.leadership = leadership;
         this.elsewhere = elsewhere;
@@ -94,14 +99,30 @@ public final class RequestProcessor {
     /// What a client answers to a question of this node. Any thread.
     public void answered(Frame answer, Connection client) {
         if (context.lane().isCurrent()) {
-            handlers.response(answer, client);
+            respond(answer, client);
             return;
         }
         var own = answer.withBody(MemorySegment.ofArray(answer.body().toArray(ValueLayout.JAVA_BYTE)));
-        if (!context.lane().offer(() -> handlers.response(own, client))) meter.add(BrokerMetric.REQUESTS_BUSY, 1);
+        if (!context.lane().offer(() -> respond(own, client))) meter.add(BrokerMetric.REQUESTS_BUSY, 1);
+    }
+
+    private void respond(Frame answer, Connection client) {
+        guard.run("a client's response", () -> handlers.response(answer, client));
     }
 
     private void serve(ArrivedRequest request) {
+        if (changesReplication(request)) route(request);
+        else if (!guard.run(request.command(), () -> route(request))) request.answer(RequestGuard.FAILED);
+    }
+
+    /// These requests of members change replication without an append, so any exception in them ends the node.
+    private static boolean changesReplication(ArrivedRequest request) {
+        return request.content() instanceof AdminRequest.TransferLeader
+                || request.content() instanceof AdminRequest.ChangeNodes
+                || request.content() instanceof AdminRequest.FinishUpgrade;
+    }
+
+    private void route(ArrivedRequest request) {
         boolean isForLeader = request.command().needsLeader() || !keepsMessages();
         boolean isAccepted = !isLeaving || OneWayRequests.isUnattended(request);
         if (isForLeader && isAccepted && !leadsAndServes()) serveElsewhere(adopted(request));
@@ -131,7 +152,13 @@ public final class RequestProcessor {
     }
 
     private void dispatch(ArrivedRequest request) {
-        var exchange = new Exchange(request, answers, again);
+        var exchange = new Exchange(request, answers, again, guard);
+        if (changesReplication(request)) dispatch(exchange);
+        else exchange.guard(() -> dispatch(exchange));
+    }
+
+    private void dispatch(Exchange exchange) {
+        var request = exchange.request();
         var refusal = handlers.refusal(request);
         if (refusal.isPresent()) exchange.answer(refusal.get());
         else handlers.handle(request.content(), exchange);

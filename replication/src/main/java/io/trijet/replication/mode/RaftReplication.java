@@ -5,6 +5,7 @@ import io.trijet.consensus.Event;
 import io.trijet.consensus.MemberSet;
 import io.trijet.consensus.VotingConfiguration;
 import io.trijet.environment.NodeId;
+import io.trijet.environment.UntrustedStateError;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.PromoteOutcome;
@@ -205,6 +206,9 @@ final class RaftReplication extends ReplicatedMember {
         } catch (IOException e) {
             fail(e);
             return;
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            // Request handlers call this, and would fail only their request.
+            throw new UntrustedStateError("a step of Raft", e);
         }
         if (isHeartbeatDue) return;
         isHeartbeatDue = true;

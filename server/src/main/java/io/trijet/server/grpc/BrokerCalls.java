@@ -18,17 +18,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// Asks the broker on behalf of gRPC clients. Any thread; the answer comes on any thread.
+/// Asks the broker on behalf of gRPC clients. Any thread.
+///
+/// An answer is a task of its own on `timer`, in the caller's context. So no code of the gRPC port runs within a task
+/// of a lane, and a callback that asks again does not grow the stack.
 ///
 /// While no leader answers, or it is not known what became of a request, it is asked again until the client's own
 /// deadline: a change of leader takes a moment and is nobody's error. So a message may be stored twice, as when the
 /// client itself sends it again.
 final class BrokerCalls {
-    private static final Logger LOG = LoggerFactory.getLogger(BrokerCalls.class);
-
     private static final long PAUSE_MILLIS = 50;
 
     private final RequestTaker broker;
@@ -74,33 +73,28 @@ final class BrokerCalls {
 
     private void ask(
             Caller caller, int shard, Question question, long deadlineNanos, Consumer<Optional<Frame>> whenKnown) {
-        var connection = new InternalConnection(caller.remote(), limits, answer -> {
+        Consumer<Optional<Frame>> whenAnswered = answer -> {
             boolean isLate = deadlineNanos - System.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
-            if (isLate || caller.isGone() || !isWorthAnother(answer)) tell(caller, answer, whenKnown);
+            if (isLate || caller.isGone() || !isWorthAnother(answer)) whenKnown.accept(answer);
             else {
                 var _ = timer.schedule(
                         () -> ask(caller, shard, question, deadlineNanos, whenKnown),
                         PAUSE_MILLIS,
                         TimeUnit.MILLISECONDS);
             }
-        });
+        };
+        var connection = new InternalConnection(
+                caller.remote(),
+                limits,
+                answer -> caller.context().run(() -> timer.execute(() -> whenAnswered.accept(answer))));
         caller.whenGone(connection::hangUp);
         broker.handle(frame(caller, question, 0), connection, shard);
-    }
-
-    /// On a lane of the broker, which an exception would end.
-    private static void tell(Caller caller, Optional<Frame> answer, Consumer<Optional<Frame>> whenKnown) {
-        try {
-            whenKnown.accept(answer);
-        } catch (RuntimeException e) {
-            LOG.error("an answer cannot be given to a gRPC client of {}", caller.remote(), e);
-        }
     }
 
     /// Asks this node itself for a client that has a connection of its own to the broker. The answer has the same
     /// number.
     void askHere(Caller caller, Question question, Connection client, int opaque) {
-        broker.handle(frame(caller, question, opaque), client, 0);
+        broker.handle(frame(caller, question, opaque), new DetachedConnection(client, timer), 0);
     }
 
     private Frame frame(Caller caller, Question question, int opaque) {

@@ -2,15 +2,14 @@
 package io.trijet.server.grpc;
 
 import io.grpc.Server;
-import io.grpc.netty.NettyServerBuilder;
+import io.grpc.ServerServiceDefinition;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
 import io.trijet.broker.BrokerNode;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Limits;
-import io.trijet.server.real.EventLoops;
 import io.trijet.shard.timer.DelayLimits;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,10 +21,6 @@ import org.slf4j.LoggerFactory;
 /// The port for gRPC clients, on the node's own event loops. It refuses clients while the node does.
 public final class GrpcPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcPort.class);
-    private static final int ROOM_FOR_PROPERTIES = 64 << 10;
-    /// Clients ask for a sign of life every 5 minutes.
-    private static final long SHORTEST_PING_SECONDS = 60;
-
     private static final long PAUSE_MILLIS = 200;
 
     private final Supplier<Server> port;
@@ -52,27 +47,20 @@ public final class GrpcPort implements AutoCloseable {
             Supplier<DelayLimits> delays,
             Supplier<List<Address>> addresses) {}
 
-    public static GrpcPort open(Address address, EventLoops loops, SharedPortTls tls, Parts parts) throws IOException {
-        var calls = calls(loops, parts);
-        var guard = new CallGuard(parts.broker.access(), loops.group().next());
+    public static GrpcPort open(Address address, GrpcTransport transport, Parts parts) throws IOException {
+        var calls = service(transport.executor(), parts);
+        var guard = new CallGuard(parts.broker.access(), transport.executor());
         var limit = new CallLimit(parts.mostCalls);
-        Supplier<Server> port =
-                () -> NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port()))
-                        .bossEventLoopGroup(loops.group())
-                        .workerEventLoopGroup(loops.group())
-                        .channelType(loops.serverChannel())
-                        .protocolNegotiator(tls)
-                        .directExecutor()
-                        .maxInboundMessageSize(parts.limits.bodyBytes() + ROOM_FOR_PROPERTIES)
-                        .permitKeepAliveTime(SHORTEST_PING_SECONDS, TimeUnit.SECONDS)
-                        .permitKeepAliveWithoutCalls(true)
-                        .intercept(guard)
-                        .intercept(Caller.interceptor())
-                        .intercept(limit) // The last one is asked first.
-                        .addTransportFilter(limit)
-                        .addTransportFilter(GrpcConnection.filter())
-                        .addService(calls)
-                        .build();
+        Supplier<Server> port = () -> transport
+                .server(address)
+                .intercept(guard)
+                .intercept(Caller.interceptor())
+                .intercept(limit)
+                .intercept(transport.boundary()) // The last one is asked first.
+                .addTransportFilter(limit)
+                .addTransportFilter(GrpcConnection.filter())
+                .addService(calls)
+                .build();
         try {
             return new GrpcPort(port, port.get().start());
         } catch (IOException e) {
@@ -80,8 +68,12 @@ public final class GrpcPort implements AutoCloseable {
         }
     }
 
-    private static MessagingCalls calls(EventLoops loops, Parts parts) {
-        var timer = loops.group().next();
+    /// All calls, without interceptors.
+    static ServerServiceDefinition service(EventExecutor timer, Parts parts) {
+        return RequestParser.install(calls(timer, parts).bindService());
+    }
+
+    private static MessagingCalls calls(EventExecutor timer, Parts parts) {
         var calls =
                 new BrokerCalls(parts.requests, parts.broker.access()::signed, parts.brokerNames, parts.limits, timer);
         var types = new TopicTypes(parts.broker::catalog);

@@ -3,6 +3,7 @@ package io.trijet.server.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
+import com.google.protobuf.UnsafeByteOperations;
 import io.trijet.grpc.wire.DeadLetterQueue;
 import io.trijet.grpc.wire.Digest;
 import io.trijet.grpc.wire.DigestType;
@@ -168,7 +169,7 @@ final class Messages {
     }
 
     static ByteString bytes(MemorySegment segment) {
-        return ByteString.copyFrom(segment.toArray(ValueLayout.JAVA_BYTE));
+        return UnsafeByteOperations.unsafeWrap(segment.toArray(ValueLayout.JAVA_BYTE));
     }
 
     /// As RocketMQ does: each client writes a CRC in another way, and takes what it does not recognize for corrupted.

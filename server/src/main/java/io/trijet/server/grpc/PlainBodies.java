@@ -2,6 +2,7 @@
 package io.trijet.server.grpc;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.message.StoredMessage;
 import java.io.ByteArrayOutputStream;
@@ -32,7 +33,7 @@ final class PlainBodies {
                 if (count == 0 || all.size() + count > leftBytes) return Optional.empty();
                 all.write(some, 0, count);
             }
-            return Optional.of(ByteString.copyFrom(all.toByteArray()));
+            return Optional.of(UnsafeByteOperations.unsafeWrap(all.toByteArray()));
         } catch (DataFormatException _) {
             return Optional.empty();
         } finally {

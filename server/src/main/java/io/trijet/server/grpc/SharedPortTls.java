@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server.grpc;
 
+import io.grpc.Attributes;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.InternalProtocolNegotiationEvent;
 import io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.netty.ProtocolNegotiationEvent;
@@ -14,6 +16,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.AsciiString;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /// Takes connections in plain text and by TLS on one port, as RocketMQ's proxy does: some clients insist on the one,
 /// some on the other. The first byte tells which it is.
-public final class SharedPortTls implements InternalProtocolNegotiator.ProtocolNegotiator {
+public final class SharedPortTls {
     private static final Logger LOG = LoggerFactory.getLogger(SharedPortTls.class);
     private static final byte GREETING = 0x16;
 
@@ -40,28 +43,36 @@ public final class SharedPortTls implements InternalProtocolNegotiator.ProtocolN
         this.mayBePlain = mayBePlain;
     }
 
-    @Override
-    public AsciiString scheme() {
-        return plain.scheme();
-    }
+    /// `setUp` prepares each admitted connection, and returns what its calls know of it.
+    InternalProtocolNegotiator.ProtocolNegotiator negotiator(
+            BiFunction<Channel, GrpcHttp2ConnectionHandler, Attributes> setUp) {
+        return new InternalProtocolNegotiator.ProtocolNegotiator() {
+            @Override
+            public AsciiString scheme() {
+                return plain.scheme();
+            }
 
-    @Override
-    public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-        return new Detector(grpc);
-    }
+            @Override
+            public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+                return new Detector(grpc, setUp);
+            }
 
-    @Override
-    public void close() {
-        plain.close();
+            @Override
+            public void close() {
+                plain.close();
+            }
+        };
     }
 
     /// Makes room for the handler that fits.
     private final class Detector extends ByteToMessageDecoder {
         private final GrpcHttp2ConnectionHandler grpc;
+        private final BiFunction<Channel, GrpcHttp2ConnectionHandler, Attributes> setUp;
         private @Nullable ProtocolNegotiationEvent begun;
         private boolean isDecided;
 
-        Detector(GrpcHttp2ConnectionHandler grpc) {
+        Detector(GrpcHttp2ConnectionHandler grpc, BiFunction<Channel, GrpcHttp2ConnectionHandler, Attributes> setUp) {
+            this.setUp = setUp;
             this.grpc = grpc;
         }
 
@@ -112,7 +123,12 @@ public final class SharedPortTls implements InternalProtocolNegotiator.ProtocolN
         /// What was read goes to the handler that takes over.
         private void makeWay(ChannelHandlerContext ctx, ChannelHandler next) {
             ctx.pipeline().addAfter(ctx.name(), null, next);
-            if (begun != null) ctx.fireUserEventTriggered(begun);
+            if (begun != null) {
+                var attributes = InternalProtocolNegotiationEvent.getAttributes(begun).toBuilder()
+                        .setAll(setUp.apply(ctx.channel(), grpc))
+                        .build();
+                ctx.fireUserEventTriggered(InternalProtocolNegotiationEvent.withAttributes(begun, attributes));
+            }
             ctx.pipeline().remove(this);
         }
     }

@@ -30,6 +30,7 @@ import io.trijet.server.config.ServerConfig;
 import io.trijet.server.login.LoginFlow;
 import io.trijet.server.metrics.PrometheusText;
 import io.trijet.server.metrics.ServerMetric;
+import io.trijet.server.real.FailedRequests;
 import io.trijet.server.tls.NodeTls;
 import io.trijet.shard.config.AccessMode;
 import java.io.IOException;
@@ -42,20 +43,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The control API: its HTTP server, and the routes that only read.
 ///
 /// Every answer is JSON that ends with a newline, or a table for `?format=table`; every refusal is a problem
 /// with a hint. `HEAD` works wherever `GET` does. `ControlChanges` has the routes that change something.
 public final class ControlApi implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ControlApi.class);
     private static final int LONGEST_BODY = 64 * 1024;
     /// Maximum of open connections. A further one replaces one that waits for its peer.
     public static final int MOST_CONNECTIONS = 128;
 
     private final NodeQueries queries;
+    private final FailedRequests failedRequests;
     private final PrometheusText metrics;
     private final Logins logins;
     private final HttpAccess access;
@@ -71,9 +70,11 @@ public final class ControlApi implements AutoCloseable {
             NodeTls tls,
             Supplier<ProcessFacts> facts,
             PrometheusText metrics,
-            Meter meter)
+            Meter meter,
+            FailedRequests failedRequests)
             throws IOException {
         this.queries = queries;
+        this.failedRequests = failedRequests;
         this.facts = facts;
         this.metrics = metrics;
         checksums =
@@ -168,10 +169,14 @@ public final class ControlApi implements AutoCloseable {
         new BackupRoutes(queries, access::checkMessages).routes(routing);
         routing.error(Problem.class, (_, response, problem) -> refuse(response, problem))
                 .error(HttpException.class, (_, response, e) -> refuse(response, unserved(e)))
-                .error(RuntimeException.class, (request, response, e) -> {
-                    LOG.error("request failed path={}", request.path().path(), e);
-                    refuse(response, new Problem(500, "Internal error", String.valueOf(e), "look at the node's log"));
-                });
+                .error(RuntimeException.class, this::failed)
+                .error(AssertionError.class, this::failed)
+                .error(StackOverflowError.class, this::failed);
+    }
+
+    private void failed(ServerRequest request, ServerResponse response, Throwable fault) {
+        failedRequests.report("HTTP " + request.path().path(), fault);
+        refuse(response, new Problem(500, "Internal error", String.valueOf(fault), "look at the node's log"));
     }
 
     /// Throws a `Problem` for a caller who may not read the page. True for a browser that has to log in first.

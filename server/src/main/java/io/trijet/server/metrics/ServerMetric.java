@@ -34,6 +34,8 @@ public enum ServerMetric implements Metric {
     CLIENT_PORTS_NOT_OPENED(Unit.COUNT, "Times a port for clients could not be opened again because it was taken."),
     EVENT_LOOPS_BLOCKED(Unit.COUNT, "Times that an event loop was blocked, for example by a disk that hangs."),
     CLIENT_READING_PAUSED(Unit.COUNT, "Times that reading from a client stopped until it had read its answers."),
+    GRPC_CALLS_BUSY(Unit.COUNT, "gRPC calls rejected because requests or answers held too much memory."),
+    REQUESTS_FAILED(Unit.COUNT, "Requests of any protocol that failed with an internal error: see the log."),
     REGISTRATIONS_FAILED(
             Unit.COUNT, "Times that a name server of register-with was not reached, or refused a registration."),
     ARCHIVE_CALLS_FAILED(Unit.COUNT, "Calls to the archive that failed."),

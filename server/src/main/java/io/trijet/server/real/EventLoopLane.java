@@ -24,11 +24,19 @@ public final class EventLoopLane implements Lane {
     private final Clock clock;
     private final int limit;
     private final Consumer<Throwable> whenFailed;
+    private final FailedRequests failedRequests;
     private final AtomicInteger offered = new AtomicInteger();
     /// Written by the loop; read by any thread.
     private volatile boolean failed;
 
-    EventLoopLane(String name, LoopAndPassEnd place, Clock clock, int limit, Consumer<Throwable> whenFailed) {
+    EventLoopLane(
+            String name,
+            LoopAndPassEnd place,
+            Clock clock,
+            int limit,
+            Consumer<Throwable> whenFailed,
+            FailedRequests failedRequests) {
+        this.failedRequests = failedRequests;
         this.name = name;
         this.loop = place.loop();
         this.passEnd = place.passEnd();
@@ -74,6 +82,11 @@ public final class EventLoopLane implements Lane {
         long delay = Math.max(0, deadlineNanos - clock.nanos());
         var scheduled = loop.schedule(() -> enter(task), delay, TimeUnit.NANOSECONDS);
         return () -> scheduled.cancel(false);
+    }
+
+    @Override
+    public void requestFailed(String request, Throwable fault) {
+        failedRequests.report(request, fault);
     }
 
     @Override

@@ -39,6 +39,7 @@ public final class EventLoops implements AutoCloseable {
     private final Clock clock;
     private final int laneLimit;
     private final Consumer<Throwable> whenFailed;
+    private final FailedRequests failedRequests;
 
     public EventLoops(int count, Clock clock, int laneLimit, Consumer<Throwable> whenFailed) {
         this.epoll = Epoll.isAvailable();
@@ -49,6 +50,7 @@ public final class EventLoops implements AutoCloseable {
         this.clock = clock;
         this.laneLimit = laneLimit;
         this.whenFailed = whenFailed;
+        this.failedRequests = new FailedRequests(clock);
         for (var executor : group) {
             var loop = (SingleThreadEventLoop) executor;
             passEnds.put(loop, new EventLoopPass(loop, clock));
@@ -67,7 +69,8 @@ public final class EventLoops implements AutoCloseable {
 
     private EventLoopLane newLane(String name) {
         var loop = (SingleThreadEventLoop) group.next();
-        return new EventLoopLane(name, new LoopAndPassEnd(loop, passEndOf(loop)), clock, laneLimit, whenFailed);
+        return new EventLoopLane(
+                name, new LoopAndPassEnd(loop, passEndOf(loop)), clock, laneLimit, whenFailed, failedRequests);
     }
 
     /// Runs `task` at once, as part of this pass, if the caller is on `lane`; else posts it.
@@ -94,6 +97,11 @@ public final class EventLoops implements AutoCloseable {
     /// The loop for everything that is not distributed.
     SingleThreadEventLoop first() {
         return passEnds.keySet().iterator().next();
+    }
+
+    /// Where the lanes, and all other entrances of the node, report an exception that failed one request.
+    public FailedRequests failedRequests() {
+        return failedRequests;
     }
 
     public IoEventLoopGroup group() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.protocol.Limits;
 import io.trijet.server.grpc.Entries;
+import io.trijet.server.grpc.RequestParser;
 import io.trijet.server.real.MemberLimits;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
@@ -78,6 +79,7 @@ class LimitsPageTest {
         known.put("voters", Integer.toString(NodeConfig.MAX_FORMED));
         known.put("broker-names", Integer.toString(NodeConfig.MAX_SHARDS));
         known.put("call-entries", Integer.toString(Entries.MAX_COUNT));
+        known.put("call-fields", Integer.toString(RequestParser.MAX_FIELDS));
         return known;
     }
 

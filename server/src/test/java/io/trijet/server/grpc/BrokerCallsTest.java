@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Context;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.trijet.environment.Address;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.ForwardMessageToDeadLetterQueueRequest;
@@ -49,7 +50,7 @@ final class BrokerCallsTest {
                 (frame, _) -> frame,
                 () -> List.of("broker-a", "broker-b", "broker-c"),
                 Limits.DEFAULT,
-                GlobalEventExecutor.INSTANCE);
+                ImmediateEventExecutor.INSTANCE);
     }
 
     /// It gives up before anything can be asked a second time.

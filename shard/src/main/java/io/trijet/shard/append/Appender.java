@@ -29,6 +29,7 @@ public final class Appender {
     private final Lane lane;
     private final long timeoutNanos;
     private final AppendLatency safeTimes;
+    private long appendCount;
     private long term;
     private long leadsFrom;
     private boolean open;
@@ -63,6 +64,11 @@ public final class Appender {
         return leadsFrom;
     }
 
+    /// How many appends were begun, completed or not.
+    public long appendCount() {
+        return appendCount;
+    }
+
     /// Stops appends during a leadership transfer.
     public void fence(boolean isFenced) {
         fenced = isFenced;
@@ -91,6 +97,7 @@ public final class Appender {
     public long append(RecordKind kind, int payloadBytes, Log.Payload payload, AppendListener waiter) {
         assert lane.isCurrent();
         assert isOpen() : "append while not leading";
+        appendCount++;
         long end;
         try {
             end = log.append(kind, term, payloadBytes, payload);

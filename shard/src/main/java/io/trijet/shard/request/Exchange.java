@@ -16,27 +16,43 @@ public final class Exchange {
     private final ArrivedRequest request;
     private final ResponseWriter answers;
     private final Consumer<ArrivedRequest> again;
+    private final RequestGuard guard;
     private boolean answered;
+    /// The answer has left, or the request has gone elsewhere.
+    private boolean isComplete;
+    /// A step threw. Its handler may still hold the exchange: what it answers later is dropped.
+    private boolean isFailed;
 
     /// `again` asks this node the same once more.
-    public Exchange(ArrivedRequest request, ResponseWriter answers, Consumer<ArrivedRequest> again) {
+    public Exchange(
+            ArrivedRequest request, ResponseWriter answers, Consumer<ArrivedRequest> again, RequestGuard guard) {
+        this.guard = guard;
         this.request = request;
         this.answers = answers;
         this.again = again;
     }
 
+    /// Runs a step of this request. If it throws, the request is answered with an error (see `RequestGuard`).
+    public void guard(Runnable step) {
+        if (guard.run(request.command(), step) || isComplete || isFailed) return;
+        isFailed = true;
+        if (!answered) request.answer(RequestGuard.FAILED);
+        else if (!request.isOneWay()) connection().close("an answer failed, and part of it may have been sent");
+        answered = true;
+    }
+
     /// Sends the answer; what one pass of the lane answers on a connection leaves together.
     public void answer(Response response) {
-        markAnswered();
-        if (!request.isOneWay()) answers.send(request, response);
+        if (markAnswered() && !request.isOneWay()) answers.send(request, response);
+        isComplete = true;
     }
 
     /// Sends an answer whose body is stored bytes, back to back. Takes over the views and closes them when
     /// their bytes have left.
     public void answer(Response response, List<LogView> body) {
-        markAnswered();
-        if (request.isOneWay()) body.forEach(LogView::close);
-        else answers.send(request, response, body);
+        if (markAnswered() && !request.isOneWay()) answers.send(request, response, body);
+        else body.forEach(LogView::close);
+        isComplete = true;
     }
 
     /// `remark` is shown to users: say what is wrong and what to do.
@@ -46,22 +62,22 @@ public final class Exchange {
 
     /// The outcome is unknown: closes the connection, so that the client asks elsewhere.
     public void abandon(String why) {
-        markAnswered();
-        if (!request.isOneWay()) connection().close(why);
+        if (markAnswered() && !request.isOneWay()) connection().close(why);
+        isComplete = true;
     }
 
     /// Whoever may answer changed meanwhile: the question goes where it would go if it came only now. Only for
     /// those that need no body, and that were not executed or are repeatable.
     public void askAgain() {
-        markAnswered();
-        again.accept(request.withBody(Response.NO_BODY));
+        if (markAnswered()) again.accept(request.withBody(Response.NO_BODY));
+        isComplete = true;
     }
 
     /// Ends an exchange for which something was stored, which counts also if it is not safe yet: `answer` tells so.
     /// `whenLost` is why nobody knows what became of it.
     public void endStored(AppendOutcome outcome, String whenLost, Runnable answer) {
         switch (outcome) {
-            case SAFE, NO_REPLICA, REPLICA_TIMEOUT, FLUSH_TIMEOUT -> answer.run();
+            case SAFE, NO_REPLICA, REPLICA_TIMEOUT, FLUSH_TIMEOUT -> guard(answer);
             case UNKNOWN -> abandon(whenLost);
         }
     }
@@ -79,8 +95,11 @@ public final class Exchange {
         return request;
     }
 
-    private void markAnswered() {
+    /// False if the request has failed, and was answered then.
+    private boolean markAnswered() {
+        if (isFailed) return false;
         assert !answered : "answered twice: " + request.command() + " of " + request.remote();
         answered = true;
+        return true;
     }
 }

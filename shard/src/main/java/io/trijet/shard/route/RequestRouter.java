@@ -22,6 +22,7 @@ import io.trijet.shard.quota.Quotas;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.InternalConnection;
 import io.trijet.shard.request.RequestFrames;
+import io.trijet.shard.request.RequestGuard;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class RequestRouter {
     private final RequestFrames frames;
     private final Quotas quotas;
     private final Lane lane;
+    private final RequestGuard guard;
     private final HalfMessageGate halfMessages = new HalfMessageGate();
     private volatile List<ShardEndpoint> shards = List.of();
 
@@ -54,6 +56,7 @@ public final class RequestRouter {
         this.quotas = quotas;
         this.frames = frames;
         this.lane = lane;
+        guard = RequestGuard.outsideShards(lane);
     }
 
     /// The shards in the order of their numbers. Before anything is asked, and when one was added.
@@ -70,7 +73,14 @@ public final class RequestRouter {
     /// are needed during the call only.
     public void handle(Frame frame, Connection connection, int address) {
         if (frame.isResponse()) shards.get(ShardSelector.FIRST).answered(frame, connection);
-        else access.admit(frame, connection).ifPresent(request -> route(request, address));
+        else if (!guard.run("a client's request", () -> admit(frame, connection, address)) && !frame.isOneWay())
+            connection.push(FrameCodec.encodeResponse(frame, RequestGuard.FAILED));
+    }
+
+    private void admit(Frame frame, Connection connection, int address) {
+        access.admit(frame, connection)
+                .ifPresent(request -> ReservedKeyValues.rejection(request.content())
+                        .ifPresentOrElse(request::answer, () -> route(request, address)));
     }
 
     private void route(ArrivedRequest request, int address) {
