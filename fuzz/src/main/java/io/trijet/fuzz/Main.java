@@ -66,7 +66,7 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (list) {
-            for (var target : Target.values()) out.printf("%-16s %s%n", target.word(), target.meaning());
+            for (var target : Target.values()) out.printf("%-18s %s%n", target.word(), target.meaning());
             return 0;
         }
         var targets = new ArrayList<Target>();
@@ -101,7 +101,7 @@ public final class Main implements Callable<Integer> {
     private void tell(FuzzCampaign.Result result) throws IOException {
         out.printf(
                 Locale.ROOT,
-                "%-16s %,12d executions, %,6d new inputs, %3d found, %,5d s%n",
+                "%-18s %,12d executions, %,6d new inputs, %3d found, %,5d s%n",
                 result.target().word(),
                 result.executions(),
                 result.newInputs(),

@@ -20,7 +20,9 @@ import io.trijet.replication.clock.ClockMessageAttack;
 import io.trijet.replication.detector.NodeHeartbeatAttack;
 import io.trijet.replication.wire.MemberMessageAttack;
 import io.trijet.server.config.ConfigAttack;
+import io.trijet.server.grpc.CallAttack;
 import io.trijet.server.http.GuardAttack;
+import io.trijet.server.http.StoredPropertiesAttack;
 import io.trijet.server.real.HandshakeAttack;
 import io.trijet.server.real.MemberFrameAttack;
 import io.trijet.server.remoting.StreamAttack;
@@ -51,6 +53,8 @@ public enum Target {
     PROPERTIES(PropertiesAttack::new, "a message's properties", 800, 1 << 20),
     SQL_FILTER(SqlFilterAttack::new, "an SQL filter with a message", 800, 1 << 20),
     BROKER(BrokerAttack::new, "a whole broker that gets requests", 4096, 64 << 20),
+    GRPC(CallAttack::new, "a whole broker that gets gRPC calls", 4096, 64 << 20),
+    STORED_PROPERTIES(StoredPropertiesAttack::new, "every reader of a stored message's properties", 4096, 64 << 20),
     HANDSHAKE(HandshakeAttack::new, "the handshake between members, without the secret", 400, 1 << 20),
     MEMBER_FRAME(MemberFrameAttack::new, "a frame between members", 400, 1 << 20),
     MEMBER_MESSAGE(MemberMessageAttack::new, "a replication message", 400, 1 << 20),
