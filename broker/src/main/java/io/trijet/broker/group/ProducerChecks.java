@@ -10,7 +10,6 @@ import io.trijet.protocol.message.MalformedMessageException;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.Placement;
-import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
@@ -20,6 +19,7 @@ import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.transaction.HalfMessages;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.HashSet;
 
 /// Asks one producer of a group for the outcome of its transaction: one that is connected here, or else one of
 /// another node, to which the half message is sent.
@@ -58,21 +58,24 @@ public final class ProducerChecks implements Feature {
         network.onReceive(CHANNEL, context.lane(), this::received);
     }
 
+    @Override
+    public void everySecond() {
+        var groups = new HashSet<>(registry.producerGroups());
+        groups.addAll(far.producerGroups());
+        questions.connected(groups);
+    }
+
     private void ask(StoredMessage half) {
         if (askHere(half)) return;
-        var nodes = far.nodesOfProducers(groupOf(half));
+        var nodes = far.nodesOfProducers(ProducerQuestions.groupOf(half));
         if (nodes.isEmpty()) context.meter().add(BrokerMetric.TRANSACTION_CHECKS_UNHEARD, 1);
         else
             network.send(nodes.get(nextTurn(nodes.size())), CHANNEL, bytesOf(half, half.toDraft()), MemorySegment.NULL);
     }
 
-    private static String groupOf(StoredMessage half) {
-        return half.properties().get(PropertyNames.PRODUCER_GROUP).orElse("");
-    }
-
     /// False if no producer of the group is connected here.
     private boolean askHere(StoredMessage half) {
-        var producers = registry.producersOf(groupOf(half));
+        var producers = registry.producersOf(ProducerQuestions.groupOf(half));
         if (producers.isEmpty()) return false;
         var real = HalfMessages.real(half);
         var brokerName = context.config().shards().get(MessageWriter.shardNumber(half.physicalOffset()));

@@ -17,7 +17,8 @@ import java.util.Iterator;
 /// (RocketMQ: `TransactionalMessageServiceImpl.check`).
 ///
 /// Owned by the shard's lane. Works on the leader only, once a second, in small steps. How often producers
-/// were asked is in the log, so that the next leader goes on counting.
+/// were asked is in the log, so that the next leader goes on counting. For a while, a check that no producer is
+/// connected to receive does not count.
 final class TransactionChecker implements Feature {
     private static final int STEP_LOOKED_AT = 1000;
     private static final int STEP_READ = 20;
@@ -83,16 +84,22 @@ final class TransactionChecker implements Feature {
             if (transaction.checks() >= maxChecks) {
                 if (!decisions.giveUp(transaction, half)) return false;
             } else {
-                due.add(transaction);
+                if (half.filter(this::waitsForProducer).isPresent()) pending.asked(transaction);
+                else due.add(transaction);
                 half.map(message -> HalfMessages.counted(message, transaction.checks() + 1))
                         .ifPresent(messages::add);
             }
-            if (due.size() >= STEP_READ || stepBytes >= STEP_READ_BYTES) break;
+            if (Math.max(due.size(), messages.size()) >= STEP_READ || stepBytes >= STEP_READ_BYTES) break;
         }
         readBytes += stepBytes;
-        if (due.isEmpty()) return true;
-        if (!decisions.countChecks(due)) return false;
+        if (!due.isEmpty() && !decisions.countChecks(due)) return false;
         messages.forEach(producers::ask);
         return true;
+    }
+
+    private boolean waitsForProducer(StoredMessage half) {
+        long ageMillis = context.clock().wallMillis() - half.storeTimestamp();
+        var wait = context.config().settings().transactions().producerWait();
+        return ageMillis < wait.toMillis() && !producers.hasProducer(half);
     }
 }

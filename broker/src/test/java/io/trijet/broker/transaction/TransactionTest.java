@@ -18,6 +18,8 @@ import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.config.TransactionLimits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +30,7 @@ class TransactionTest {
     private static final int COMMIT = MessageSysFlag.TRANSACTION_COMMIT;
     private static final int ROLLBACK = MessageSysFlag.TRANSACTION_ROLLBACK;
 
-    private final ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
+    private ConsumerWorld world = ConsumerWorld.of(ReplicationMode.RAFT, 3);
 
     private static String half(String key) {
         return MessageProperties.of(Map.of(
@@ -276,5 +278,43 @@ class TransactionTest {
         assertThat(delivered("orders")).isEmpty();
         assertThat(delivered(Names.TRANSACTION_CHECK_TOPIC)).containsExactly("order");
         assertThat(world.leader().count(BrokerMetric.TRANSACTIONS_UNDECIDED)).isEqualTo(1);
+    }
+
+    /// Three checks within 15 s, and so a wait of two minutes for a producer.
+    private void checkQuickly() {
+        var limits = new TransactionLimits(Duration.ofSeconds(1), Duration.ofSeconds(5), 3);
+        world = ConsumerWorld.configured(ReplicationMode.RAFT, 3, settings -> settings.with(limits));
+        world.createTopic("orders", 1);
+    }
+
+    /// Some gRPC clients take minutes to register again after their node has died.
+    @Test
+    void checks_do_not_count_while_no_producer_is_connected() {
+        checkQuickly();
+        var sent = world.send("orders", 0, "order", half("k1"));
+        passMinutes(1, List.of());
+        assertThat(delivered(Names.TRANSACTION_CHECK_TOPIC)).isEmpty();
+        assertThat(world.leader().count(BrokerMetric.TRANSACTION_CHECKS_UNHEARD))
+                .isBetween(10L, 12L);
+
+        var line = producer(world.leader());
+        world.world.runFor(7 * ConsumerWorld.SECOND);
+        assertThat(timesAsked(checks(line).getFirst())).isEqualTo("1");
+        decide(sent, COMMIT);
+        world.settle();
+        assertThat(delivered("orders")).containsExactly("order");
+    }
+
+    @Test
+    void the_wait_for_a_producer_is_limited() {
+        checkQuickly();
+        world.send("orders", 0, "order", half("k1"));
+        passMinutes(2, List.of());
+        assertThat(delivered(Names.TRANSACTION_CHECK_TOPIC)).isEmpty();
+        passMinutes(1, List.of());
+        assertThat(delivered(Names.TRANSACTION_CHECK_TOPIC)).containsExactly("order");
+        assertThat(TransactionLimits.defaults().producerWait()).isEqualTo(Duration.ofHours(1));
+        assertThat(new TransactionLimits(Duration.ofSeconds(6), Duration.ofSeconds(30), 16).producerWait())
+                .isEqualTo(Duration.ofHours(1));
     }
 }

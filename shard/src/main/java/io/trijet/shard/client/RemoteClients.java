@@ -4,10 +4,12 @@ package io.trijet.shard.client;
 import io.trijet.environment.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -52,6 +54,11 @@ public final class RemoteClients {
 
     Collection<Client> producersOf(String group) {
         return new ArrayList<>(producers.getOrDefault(group, Map.of()).values());
+    }
+
+    /// Producer groups that have a member on another node.
+    public Set<String> producerGroups() {
+        return Collections.unmodifiableSet(producers.keySet());
     }
 
     /// The nodes at which producers of the group are connected.

@@ -9,6 +9,8 @@ import java.time.Duration;
 /// `checkInterval`, `maxChecks` times in all.
 public record TransactionLimits(Duration timeout, Duration checkInterval, int maxChecks) {
     private static final Duration CEILING = Duration.ofDays(1);
+    private static final int WAIT_FACTOR = 8;
+    private static final Duration LONGEST_WAIT = Duration.ofHours(1);
 
     public TransactionLimits {
         check("transaction-timeout", timeout);
@@ -19,6 +21,13 @@ public record TransactionLimits(Duration timeout, Duration checkInterval, int ma
 
     public static TransactionLimits defaults() {
         return new TransactionLimits(Duration.ofSeconds(6), Duration.ofSeconds(30), 15);
+    }
+
+    /// The age up to which a half message waits for a producer: checks do not count while none is connected. It is
+    /// limited because an undecided half message keeps the log from being deleted.
+    public Duration producerWait() {
+        var wait = checkInterval.multipliedBy((long) maxChecks * WAIT_FACTOR);
+        return wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT;
     }
 
     private static void check(String name, Duration value) {
