@@ -4,6 +4,7 @@ package io.trijet.server.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.concurrent.EventExecutor;
 import io.trijet.broker.BrokerNode;
 import io.trijet.broker.forming.InitialMembers;
 import io.trijet.environment.Address;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// Three nodes in virtual time, each with the classes that answer gRPC consumers, and one topic with one queue.
@@ -53,9 +55,19 @@ final class SimulatedGrpcCluster {
     /// Its event loop is the timer of all ports, and follows the world's clock.
     private final EmbeddedChannel timer = new EmbeddedChannel();
     private final List<Port> ports = new ArrayList<>();
+    private final NodeConfig.Settings settings;
     private int timeChangeCount;
 
+    /// A cluster that has a leader and its topic.
     SimulatedGrpcCluster() throws IOException {
+        this(UnaryOperator.identity());
+        pass(Duration.ofSeconds(5));
+        createTopic();
+    }
+
+    /// A cluster whose nodes have just started.
+    SimulatedGrpcCluster(UnaryOperator<NodeConfig.Settings> change) throws IOException {
+        settings = change.apply(NodeConfig.Settings.defaults(StorageConfig.withSegments(1 << 20), FlushMode.SYNC));
         timer.freezeTime();
         var network = new SimulatedNetwork(world);
         var members = IntStream.range(0, 3)
@@ -76,12 +88,9 @@ final class SimulatedGrpcCluster {
             machines.get(i).kill();
             start(machines.get(i), config(members, i));
         }
-        pass(Duration.ofSeconds(5));
-        createTopic();
     }
 
-    private static NodeConfig config(List<NodeConfig.Member> members, int node) {
-        var settings = NodeConfig.Settings.defaults(StorageConfig.withSegments(1 << 20), FlushMode.SYNC);
+    private NodeConfig config(List<NodeConfig.Member> members, int node) {
         var self = members.get(node).node();
         return new NodeConfig("trijet", "cluster-1", self, members, List.of(BROKER), ReplicationMode.RAFT, settings);
     }
@@ -152,6 +161,10 @@ final class SimulatedGrpcCluster {
 
     Port port(int node) {
         return ports.get(node);
+    }
+
+    EventExecutor timer() {
+        return timer.eventLoop();
     }
 
     /// How many requests to change a message's invisible time the ports have made.
