@@ -70,6 +70,13 @@ public record Plan(
         return access.notes();
     }
 
+    /// Which messages the changes delete or reorder. Asks the cluster, and changes nothing.
+    public List<String> warnings(Admins admins) throws Failure {
+        return Stream.concat(
+                        settings.warnings().stream(), TopicChange.warnings(topicChanges, admins.cluster()).stream())
+                .toList();
+    }
+
     private Stream<Change> all() {
         return Stream.of(
                         settings.changes().stream(),

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// What has to be set and removed, by scope, so that quotas and settings are as files want them. Pure but for `run`
 /// and `delete`.
@@ -23,6 +24,8 @@ record SettingsPlan(
         SortedMap<String, List<String>> removals) {
     /// How the keys `retention` and `retention-size` begin.
     private static final String RETENTION = "retention";
+    /// Two whole numbers with the same unit, such as `48h 72h`.
+    private static final Pattern SAME_UNIT = Pattern.compile("([0-9]{1,15})([A-Za-z]*) ([0-9]{1,15})\\2");
 
     /// What is not wanted is removed only if `prunes`.
     static SettingsPlan of(
@@ -61,6 +64,22 @@ record SettingsPlan(
                 quota.isPresent() ? "quota" : "setting",
                 scope + " " + quota.map(QuotaKind::option).orElse(key),
                 details));
+    }
+
+    /// One for each change of the log's retention, unless it is plainly an increase. The values in the nodes' files
+    /// and the number of messages are not known here.
+    List<String> warnings() {
+        return changes.stream()
+                .filter(change -> change.name().contains(" " + RETENTION))
+                .filter(change -> change.settings().stream().noneMatch(SettingsPlan::isIncrease))
+                .map(change -> change + ": if the nodes keep more now, this deletes an unknown number of messages of"
+                        + " all topics without a longer retention of their own")
+                .toList();
+    }
+
+    private static boolean isIncrease(Detail detail) {
+        var values = SAME_UNIT.matcher(detail.before() + " " + detail.after());
+        return values.matches() && Long.parseLong(values.group(3)) >= Long.parseLong(values.group(1));
     }
 
     /// Sets how long the log is kept, or all else that is wanted.

@@ -6,7 +6,6 @@ import io.trijet.tools.apply.Change;
 import io.trijet.tools.apply.ClusterFiles;
 import io.trijet.tools.apply.Plan;
 import io.trijet.tools.apply.PresentState;
-import io.trijet.tools.apply.TopicChange;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.OwnCredentials;
@@ -63,7 +62,7 @@ public final class ApplyCommand implements Callable<Integer> {
         var self = OwnCredentials.known().map(Credentials::user).orElse("");
         var plan = Plan.of(wanted, present, prunes, self);
         plan.notes().forEach(context.output::tell);
-        var warnings = TopicChange.warnings(plan.topicChanges(), admins.cluster());
+        var warnings = plan.warnings(admins);
         if (isDryRun) {
             show(plan, warnings);
             Confirmation.print(warnings, context.output::tell);

@@ -98,6 +98,23 @@ final class PlanTest {
     }
 
     @Test
+    void a_retention_of_the_log_that_may_be_shorter_gets_a_warning() throws Exception {
+        var present = withSettings(new TreeMap<>(Map.of("cluster", new TreeMap<>(Map.of("retention", "48h")))));
+        for (var values :
+                List.of("retention: 3h", "retention: 90m", "retention: 48h, retention-size: 1GiB", "log-level: warn"))
+            assertThat(plan("settings: { cluster: { " + values + " } }", present, true)
+                            .settings()
+                            .warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("setting cluster retention", "an unknown number of messages");
+        assertThat(plan("settings: { cluster: { retention: 72h } }", present, true)
+                        .settings()
+                        .warnings())
+                .isEmpty();
+    }
+
+    @Test
     void what_the_file_does_not_name_stays() throws Exception {
         var topics = List.of(topic("a", 16), topic("other", 4));
         assertThat(changes("topics: { a: {} }", present(topics, topics), false)).isEmpty();
