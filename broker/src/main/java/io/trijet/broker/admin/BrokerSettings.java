@@ -59,8 +59,10 @@ public final class BrokerSettings implements Feature {
         table.put("brokerId", leads ? 0 : config.numberOf(config.self()) + 1);
         table.put("brokerName", context.name());
         table.put("brokerRole", leads ? masterRole(config.mode()) : "SLAVE");
+        table.put("clusterId", config.clusterId());
         table.put("fileReservedTime", settings.retention().keep().toHours());
         table.put("flushDiskType", settings.replication().flush() == FlushMode.SYNC ? "SYNC_FLUSH" : "ASYNC_FLUSH");
+        table.put("httpUrl", settings.nameServer().httpUrl());
         table.put("listenPort", address.port());
         table.put("maxMessageSize", settings.protocol().bodyBytes());
         table.put("mode", config.mode());

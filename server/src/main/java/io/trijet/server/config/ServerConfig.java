@@ -313,6 +313,10 @@ public record ServerConfig(
         }
     }
 
+    private static String httpUrl(Configuration values) {
+        return (values.get(TlsKeys.HTTP) ? "https://" : "http://") + values.get(Keys.HTTP_LISTEN);
+    }
+
     private static NodeConfig.Settings settings(Configuration values) throws ConfigException {
         var standard = Limits.DEFAULT;
         int message = size(values, Keys.MAX_MESSAGE);
@@ -335,7 +339,7 @@ public record ServerConfig(
                 .with(timeouts.detector())
                 .with(protocol)
                 .with(AccessKeys.settings(values, secret(values)))
-                .with(new NameServerSettings(values.get(RegistrationKeys.FOREIGN_BROKERS)));
+                .with(new NameServerSettings(values.get(RegistrationKeys.FOREIGN_BROKERS), httpUrl(values)));
         return withChanged(fixed, values);
     }
 

@@ -2,8 +2,9 @@
 package io.trijet.shard.config;
 
 /// What the node's name server does beyond its own cluster. `foreignBrokers`: brokers of RocketMQ may register with it.
-public record NameServerSettings(boolean foreignBrokers) {
+/// `httpUrl` is where this node's control API listens, for tools that know only a name server; empty without one.
+public record NameServerSettings(boolean foreignBrokers, String httpUrl) {
     public static NameServerSettings defaults() {
-        return new NameServerSettings(false);
+        return new NameServerSettings(false, "");
     }
 }

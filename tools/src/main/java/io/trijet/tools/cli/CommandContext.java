@@ -18,7 +18,7 @@ abstract class CommandContext {
     @Mixin
     final Output output = new Output();
 
-    abstract ClusterOptions cluster();
+    abstract Connections cluster();
 
     /// Asks the brokers that the name servers name, as `mqadmin` does.
     final ClusterAdmin admin() throws Failure {

@@ -6,19 +6,29 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.OwnCredentials;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Options that say where the cluster's nodes are, for commands that ask them over HTTP.
-/// For all others: reads addresses of name servers, and asks the brokers that these name.
+/// Decides which cluster a command talks to, from its options, the environment and the node's configuration file.
+/// `docs/configuration.md` has the order.
+///
+/// An address of either kind, HTTP or name server, selects the cluster for every command. If a command needs the other
+/// kind, `AddressLookup` finds it or fails: a given address never falls back to a default.
 public final class Connections extends ClusterOptions {
+    private static final String NAME_SERVERS_VARIABLE = "NAMESRV_ADDR";
+    private static final String DEFAULT_NAME_SERVERS = "127.0.0.1:9876;127.0.0.1:9877;127.0.0.1:9878";
     private static final List<String> DEFAULT_NODES =
             List.of("http://127.0.0.1:8071", "http://127.0.0.1:8072", "http://127.0.0.1:8073");
 
     @Mixin
-    LabAddress lab = new LabAddress();
+    final LabAddress lab;
 
     @Option(
             names = "--node-urls",
@@ -27,24 +37,158 @@ public final class Connections extends ClusterOptions {
             description = "the nodes' HTTP (default: as -c says, or http://127.0.0.1:8071 to 8073)")
     List<String> nodeUrls = List.of();
 
-    /// The lab, which hears the token with every call.
-    HttpApi lab() throws Failure {
-        return lab.open();
+    private final Optional<String> nameServersVariable;
+    private @Nullable List<List<String>> foundNodes;
+    private @Nullable String foundNameServers;
+    private boolean isChecked;
+
+    public Connections() {
+        this(System.getenv(), NodeFile.USUAL);
     }
 
-    /// Whether a lab may know the nodes: not where they are named, nor where a configuration does, unless the lab
-    /// is named.
+    Connections(Map<String, String> environment, Path usualFile) {
+        super(usualFile);
+        lab = new LabAddress(environment);
+        nameServersVariable =
+                Optional.ofNullable(environment.get(NAME_SERVERS_VARIABLE)).filter(text -> !text.isBlank());
+    }
+
+    /// Any address on the command line overrides the environment.
+    private boolean hasAddressOption() {
+        return hasFileOption() || nameServersOption().isPresent() || lab.isOption() || !nodeUrls.isEmpty();
+    }
+
+    private boolean isUrlGiven() {
+        return lab.isOption() || (lab.isNamed() && !hasAddressOption());
+    }
+
+    private List<String> givenUrls() {
+        return nodeUrls.isEmpty() && isUrlGiven() ? List.of(lab.url()) : nodeUrls;
+    }
+
+    private Optional<String> givenNameServers() throws Failure {
+        return hasAddressOption() || file().isPresent() ? nameServersOption() : nameServersVariable;
+    }
+
+    /// True if an HTTP address or a name server selects the cluster, and neither a file nor a default.
+    boolean hasGivenAddress() throws Failure {
+        return !givenUrls().isEmpty() || givenNameServers().isPresent();
+    }
+
+    /// The lab, which receives the token with every call. Fails if another address selects a cluster that the lab does
+    /// not run.
+    HttpApi lab() throws Failure {
+        requireOneCluster();
+        boolean isOtherGiven = hasAddressOption() || givenNameServers().isPresent();
+        if (isUrlGiven() || !isOtherGiven || isRunByLab()) return lab.open();
+        throw new Failure(
+                ExitCode.USAGE,
+                "this command needs a lab, and none at " + lab.url() + " runs the cluster that was named",
+                "name its lab with --url");
+    }
+
+    private boolean isRunByLab() throws Failure {
+        return AddressLookup.isRunBy(lab, nodes().stream().flatMap(List::stream).toList());
+    }
+
+    /// Whether a lab at `--url`, or at its default, may be asked for the nodes.
     boolean mayHaveLab() throws Failure {
-        return nodeUrls.isEmpty() && (lab.isNamed() || file().isEmpty());
+        if (!nodeUrls.isEmpty()) return false;
+        if (isUrlGiven()) return true;
+        return file().isEmpty() && (givenNameServers().isEmpty() || isRunByLab());
     }
 
     /// URLs of nodes, in groups: the next is for when nobody of the one before answers.
     List<List<String>> nodes() throws Failure {
+        requireOneCluster();
+        if (foundNodes == null) foundNodes = findNodes();
+        return foundNodes;
+    }
+
+    private List<List<String>> findNodes() throws Failure {
         if (!nodeUrls.isEmpty()) return List.of(nodeUrls);
+        var given = givenNameServers();
+        // The default lab's nodes outlive it.
+        boolean isDefaultLab = lab.isDefault() && given.isEmpty() && file().isEmpty();
+        if (isUrlGiven()) return List.of(isDefaultLab ? DEFAULT_NODES : List.of(lab.url()));
+        if (given.isEmpty()) return usualNodes();
+        var candidates = new ArrayList<String>();
+        usualNodes().forEach(candidates::addAll);
+        if (lab.isNamed()) candidates.add(lab.checkedUrl());
+        return List.of(AddressLookup.nodesOf(parseNameServers(given.get()), candidates));
+    }
+
+    private List<List<String>> usualNodes() throws Failure {
         var file = file();
         if (file.isEmpty()) return List.of(DEFAULT_NODES);
         var addresses = file.get().addresses();
         return List.of(List.of(addresses.http()), addresses.otherHttp());
+    }
+
+    /// As the official client wants them.
+    String nameServers() throws Failure {
+        requireOneCluster();
+        if (foundNameServers == null) foundNameServers = findNameServers();
+        return foundNameServers;
+    }
+
+    private String findNameServers() throws Failure {
+        var given = givenNameServers();
+        if (given.isPresent()) return given.get();
+        if (!givenUrls().isEmpty()) return joined(AddressLookup.nameServersOf(new Nodes(this)));
+        var file = file();
+        return file.isPresent() ? joined(file.get().addresses().nameServers()) : DEFAULT_NAME_SERVERS;
+    }
+
+    private static String joined(List<Address> addresses) {
+        return addresses.stream().map(Address::toString).collect(Collectors.joining(";"));
+    }
+
+    /// The configuration of this machine's node, for a command that works on its data directory. Fails if an address
+    /// was given that may be another cluster's.
+    Optional<NodeFile> ownFile() throws Failure {
+        var file = file();
+        if (file.isEmpty() || hasFileOption()) return file;
+        var own = file.get().addresses();
+        var given = givenNameServers();
+        boolean isOwn = (given.isEmpty() || AddressLookup.overlap(parseNameServers(given.get()), own.nameServers()))
+                && givenUrls().stream().allMatch(url -> AddressLookup.isSameServer(url, own.http()));
+        if (isOwn) return file;
+        throw new Failure(
+                ExitCode.USAGE,
+                "this command works on the data directory of this machine's node, and another address was given",
+                "run it on a node of that cluster, or confirm this one with -c "
+                        + file.get().path());
+    }
+
+    /// Fails if two addresses are known to belong to different clusters: one of them would be ignored.
+    private void requireOneCluster() throws Failure {
+        if (isChecked) return;
+        isChecked = true;
+        var given = givenNameServers();
+        if (given.isPresent() && !givenUrls().isEmpty()) requireSame(given.get(), givenUrls());
+        else if (!hasAddressOption() && nameServersVariable.isPresent()) checkOverridden(nameServersVariable.get());
+    }
+
+    /// The configuration file takes precedence over the variable, which may be there for RocketMQ's own tools.
+    private void checkOverridden(String variable) throws Failure {
+        var file = file();
+        if (file.isEmpty()) return;
+        var own = file.get().addresses();
+        if (AddressLookup.overlap(parseNameServers(variable), own.nameServers())) return;
+        if (!requireSame(variable, givenUrls().isEmpty() ? List.of(own.http()) : givenUrls()))
+            System.err.println("trijet: " + NAME_SERVERS_VARIABLE + " is not used, because "
+                    + file.get().path() + " takes precedence; --namesrv overrides both");
+    }
+
+    /// False if it is not known.
+    private static boolean requireSame(String nameServers, List<String> urls) throws Failure {
+        var same = AddressLookup.isSameCluster(parseNameServers(nameServers), urls);
+        if (same.orElse(true)) return same.isPresent();
+        throw new Failure(
+                ExitCode.USAGE,
+                "the name servers " + nameServers + " and " + String.join(", ", urls) + " belong to different clusters",
+                "name one cluster with --namesrv, --url or -c");
     }
 
     /// Asks the brokers that these name servers name.

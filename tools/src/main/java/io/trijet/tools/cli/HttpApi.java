@@ -74,6 +74,10 @@ public final class HttpApi implements AutoCloseable {
     }
 
     private URI uri(String path) throws Failure {
+        return uri(base, path);
+    }
+
+    static URI uri(String base, String path) throws Failure {
         var hint = "for example --url http://127.0.0.1:8070";
         var uri = Failure.checked(() -> URI.create(base + path), hint);
         boolean isHttp = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());

@@ -6,15 +6,17 @@ import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /// Address of the lab, and the token that it may want from its callers.
 public final class LabAddress {
+    private static final String DEFAULT = "http://127.0.0.1:8070";
+
     @Option(
             names = "--url",
             paramLabel = "URL",
-            defaultValue = "${env:TRIJET_URL}",
             description = "HTTP of a node, or of the lab of a checkout (default: http://127.0.0.1:8070, or TRIJET_URL)")
     private Optional<String> named = Optional.empty();
 
@@ -25,13 +27,36 @@ public final class LabAddress {
             description = "the file with the token that it wants, if it does (default: what TRIJET_TOKEN_FILE names)")
     private Optional<Path> tokenFile = Optional.empty();
 
-    public String url() {
-        return named.orElse("http://127.0.0.1:8070");
+    private final Optional<String> variable;
+
+    public LabAddress() {
+        this(System.getenv());
     }
 
-    /// Whether somebody said where it is.
+    LabAddress(Map<String, String> environment) {
+        variable = Optional.ofNullable(environment.get("TRIJET_URL")).filter(text -> !text.isBlank());
+    }
+
+    public String url() {
+        return named.or(() -> variable).orElse(DEFAULT);
+    }
+
+    /// The same, if it has a scheme and a host.
+    String checkedUrl() throws Failure {
+        return HttpApi.uri(url(), "").toString();
+    }
+
+    /// Whether the option or the environment says where it is.
     boolean isNamed() {
+        return named.isPresent() || variable.isPresent();
+    }
+
+    boolean isOption() {
         return named.isPresent();
+    }
+
+    boolean isDefault() {
+        return AddressLookup.isSameServer(url(), DEFAULT);
     }
 
     /// The lab, which hears the token with every call.

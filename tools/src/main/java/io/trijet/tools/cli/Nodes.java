@@ -70,6 +70,11 @@ record Nodes(Connections connections) {
     private Failure unreachable(List<String> urls) throws Failure {
         var asked = "a node at " + String.join(", ", urls);
         var file = connections.file();
+        if (connections.hasGivenAddress())
+            return new Failure(
+                    ExitCode.UNREACHABLE,
+                    "nobody answers: " + asked,
+                    "start a cluster (in a checkout: ./trijet up), or name another with -c, --url or --node-urls");
         if (file.isPresent())
             return new Failure(
                     ExitCode.UNREACHABLE,
@@ -99,7 +104,9 @@ record Nodes(Connections connections) {
             boolean isKnown = nodes.stream().anyMatch(known -> known.node().equals(member.getKey()));
             if (isKnown) continue;
             var http = besideIt(url, member.getValue());
-            var answer = status(http).filter(found -> found.node().equals(member.getKey()));
+            var answer = status(http)
+                    .filter(found -> found.node().equals(member.getKey())
+                            && found.clusterId().equals(node.clusterId()));
             nodes.add(new ClusterStatus.Node(member.getKey(), answer.isPresent() ? "answers" : SILENT, http));
         }
     }

@@ -9,7 +9,7 @@ final class NodesContext extends CommandContext {
     final Connections connections = new Connections();
 
     @Override
-    ClusterOptions cluster() {
+    Connections cluster() {
         return connections;
     }
 

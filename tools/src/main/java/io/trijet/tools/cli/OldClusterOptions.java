@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /// Where the old cluster is, and as whom it is asked; and this one, as for other commands.
 final class OldClusterOptions extends CommandContext {
     @Mixin
-    private final ClusterOptions cluster = new ClusterOptions();
+    private final Connections cluster = new Connections();
 
     @Option(
             names = "--from",
@@ -43,7 +43,7 @@ final class OldClusterOptions extends CommandContext {
     private Optional<Path> trust = Optional.empty();
 
     @Override
-    ClusterOptions cluster() {
+    Connections cluster() {
         return cluster;
     }
 

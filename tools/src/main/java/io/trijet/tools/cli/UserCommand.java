@@ -189,7 +189,7 @@ public final class UserCommand {
     int recover(@Mixin BrokerContext context, @Mixin NewSecret secret, @Parameters(paramLabel = USER) String user)
             throws Failure, InterruptedException {
         var data = context.cluster()
-                .file()
+                .ownFile()
                 .orElseThrow(() -> new Failure(
                         ExitCode.USAGE, "it is not known where the node's data directory is", "-c FILE names its file"))
                 .data();

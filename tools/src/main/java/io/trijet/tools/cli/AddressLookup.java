@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.api.OwnAddresses;
+import io.trijet.api.answer.LabAnswers.LabCluster;
+import io.trijet.api.answer.NodeStatus;
+import io.trijet.environment.Address;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds a cluster's HTTP addresses from its name servers, and the reverse.
+///
+/// An address is accepted only if the node there has the same cluster id. Where the name server does not report one
+/// (an earlier version, no credentials, no majority), the node must itself listen at the name server's address. The
+/// lookup only reads.
+final class AddressLookup {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Set<String> WILDCARDS =
+            Set.of("0.0.0.0", "::", "[::]", "[0:0:0:0:0:0:0:0]", "0:0:0:0:0:0:0:0");
+
+    private AddressLookup() {}
+
+    @FunctionalInterface
+    private interface Lookup<T> {
+        T run() throws Failure, InterruptedException;
+    }
+
+    private static <T> T interruptibly(Lookup<T> lookup) throws Failure {
+        try {
+            return lookup.run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure(ExitCode.TRY_AGAIN, "interrupted", "", e);
+        }
+    }
+
+    private static Optional<NodeStatus> status(String url) throws Failure {
+        return interruptibly(() -> Nodes.status(url));
+    }
+
+    /// The URLs of the nodes of the cluster that has these name servers; never empty. `usual` are the URLs that would
+    /// have been used without them: they are tried, too, and so are their ports on the name servers' hosts.
+    static List<String> nodesOf(List<Address> nameServers, List<String> usual) throws Failure {
+        var advertised = AdvertisedNode.first(nameServers);
+        var found = advertised.isPresent() ? advertisedNodes(advertised.get()) : List.<String>of();
+        if (!found.isEmpty()) return found;
+        var candidates = new LinkedHashSet<>(usual);
+        for (var nameServer : nameServers) for (var url : usual) candidates.add(Nodes.besideIt(url, nameServer.host()));
+        var answering = new LinkedHashMap<String, NodeStatus>();
+        for (var url : candidates) status(url).ifPresent(status -> answering.put(url, status));
+        var clusterId = advertised
+                .map(AdvertisedNode::clusterId)
+                .or(() -> answering.entrySet().stream()
+                        .filter(node -> listensAtAny(node.getKey(), node.getValue(), nameServers))
+                        .map(node -> node.getValue().clusterId())
+                        .findFirst());
+        answering.values().removeIf(status -> !clusterId.equals(Optional.of(status.clusterId())));
+        if (!answering.isEmpty()) return List.copyOf(answering.keySet());
+        throw new Failure(
+                ExitCode.UNREACHABLE,
+                "this command needs a node's HTTP, and none was found for the name servers " + nameServers
+                        + advertised
+                                .map(node -> ": " + node.url() + " does not answer from here, or rejects this user")
+                                .orElse(""),
+                "check --namesrv or NAMESRV_ADDR and TRIJET_CREDENTIALS, or name a node with --url http://HOST:8071");
+    }
+
+    private static List<String> advertisedNodes(AdvertisedNode first) throws Failure {
+        var urls = new LinkedHashSet<>(List.of(first.url()));
+        for (var member : first.members()) AdvertisedNode.at(member).ifPresent(node -> urls.add(node.url()));
+        var found = new ArrayList<String>();
+        for (var url : urls)
+            if (status(url)
+                    .filter(node -> node.clusterId().equals(first.clusterId()))
+                    .isPresent()) found.add(url);
+        return found;
+    }
+
+    /// The name servers of these nodes; never empty.
+    static List<Address> nameServersOf(Nodes nodes) throws Failure {
+        var urls = interruptibly(() -> nodes.all(nodes.lab())).stream()
+                .map(ClusterStatus.Node::http)
+                .toList();
+        var found = new ArrayList<Address>();
+        for (var url : urls) {
+            var status = status(url);
+            if (status.isEmpty()) continue;
+            // Behind published ports, what a node listens on may lead to another cluster.
+            clientAddresses(url, status.get()).stream()
+                    .findFirst()
+                    .filter(address -> AdvertisedNode.at(address).stream()
+                            .allMatch(
+                                    node -> node.clusterId().equals(status.get().clusterId())))
+                    .ifPresent(found::add);
+        }
+        if (!found.isEmpty()) return found;
+        throw new Failure(
+                ExitCode.UNREACHABLE,
+                "this command needs a name server, and none was found for " + String.join(", ", urls),
+                "name it with --namesrv HOST:9876");
+    }
+
+    private static boolean listensAtAny(String url, NodeStatus node, List<Address> nameServers) {
+        if (overlap(nameServers, clientAddresses(url, node))) return true;
+        // A node of this machine that listens on a wildcard has all of its addresses.
+        return OwnAddresses.has(URI.create(url).getHost())
+                && listening(node).stream()
+                        .filter(listen -> WILDCARDS.contains(listen.host()))
+                        .anyMatch(listen -> nameServers.stream()
+                                .anyMatch(given -> given.port() == listen.port() && OwnAddresses.has(given.host())));
+    }
+
+    /// Where the node at `url` answers for routes, as seen from here.
+    private static List<Address> clientAddresses(String url, NodeStatus node) {
+        var host = URI.create(url).getHost();
+        var found = new ArrayList<Address>();
+        for (var listen : listening(node)) {
+            if (WILDCARDS.contains(listen.host())) found.add(new Address(host, listen.port()));
+            // Another machine's loopback address is not this machine's.
+            else if (OwnAddresses.has(host) || !OwnAddresses.has(listen.host())) found.add(listen);
+        }
+        return found;
+    }
+
+    /// Its name server, then its broker, which answers for routes, too.
+    private static List<Address> listening(NodeStatus node) {
+        return Stream.of("namesrv", "broker")
+                .flatMap(kind -> Stream.ofNullable(node.addresses().get(kind)))
+                .map(Address::parse)
+                .toList();
+    }
+
+    /// Whether the name servers and the nodes or lab at these URLs are one cluster; empty if either does not say.
+    static Optional<Boolean> isSameCluster(List<Address> nameServers, List<String> urls) throws Failure {
+        var advertised = AdvertisedNode.first(nameServers);
+        if (advertised.isEmpty()) return Optional.empty();
+        for (var url : urls) {
+            var status = status(url);
+            if (status.isPresent())
+                return Optional.of(
+                        status.get().clusterId().equals(advertised.get().clusterId()));
+        }
+        return Optional.empty();
+    }
+
+    /// True if the lab runs a node at one of these URLs. Fails if no node answers there.
+    static boolean isRunBy(LabAddress lab, List<String> urls) throws Failure {
+        var answering = new ArrayList<String>();
+        for (var url : urls) if (status(url).isPresent()) answering.add(url);
+        if (answering.isEmpty())
+            throw new Failure(
+                    ExitCode.UNREACHABLE, "no node answers at " + String.join(", ", urls), "name the lab with --url");
+        try (var api = lab.open()) {
+            return interruptibly(() -> api.get("/v1/cluster", LabCluster.class, TIMEOUT)).nodes().stream()
+                    .anyMatch(node -> answering.stream().anyMatch(url -> isSameServer(url, "http://" + node.http())));
+        } catch (Failure _) {
+            // No lab, or one that does not show its nodes to this caller.
+            return false;
+        }
+    }
+
+    /// True if both lists have an address in common.
+    static boolean overlap(List<Address> some, List<Address> others) {
+        return some.stream()
+                .anyMatch(one -> others.stream()
+                        .anyMatch(other -> one.port() == other.port() && isSameHost(one.host(), other.host())));
+    }
+
+    static boolean isSameServer(String url, String otherUrl) {
+        try {
+            var one = URI.create(url);
+            var other = URI.create(otherUrl);
+            return one.getHost() != null
+                    && other.getHost() != null
+                    && one.getPort() == other.getPort()
+                    && isSameHost(one.getHost(), other.getHost());
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private static boolean isSameHost(String one, String other) {
+        try {
+            return one.equalsIgnoreCase(other) || InetAddress.getByName(one).equals(InetAddress.getByName(other));
+        } catch (UnknownHostException _) {
+            return false;
+        }
+    }
+}
