@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools;
 
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.tools.cli.CommandLineProgram;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /// The commands come from the parser, so a new one is tested by itself. If it rejects the argument `1`, give it valid
 /// ones in `ARGUMENTS`.
 final class GivenAddressTest {
+    private static final CommandLine ALL = CommandLineProgram.parserOf(new Main());
     private static final List<String> ADDRESS_OPTIONS = List.of("--namesrv", "--url", "--node-urls");
     /// `mirror` has only the required `--from` and `--to`; `user recover` writes to a data directory and connects
     /// nowhere.
@@ -48,6 +50,7 @@ final class GivenAddressTest {
             Map.entry("config set", "retention=1h"),
             Map.entry("message find", "t --key k"),
             Map.entry("message trace", "t --key k"),
+            Map.entry("user roles", "u --none"),
             Map.entry("acl allow", "u Pub Topic:t"),
             Map.entry("acl deny", "u Pub Topic:t"),
             Map.entry("quota set", "--topic t --out 1/s"),
@@ -87,7 +90,7 @@ final class GivenAddressTest {
     }
 
     static Stream<Arguments> commandsAndOptions() {
-        return runnable(CommandLineProgram.parserOf(new Main()))
+        return runnable(ALL)
                 .filter(command -> WITHOUT_CLUSTER.stream().noneMatch(nameOf(command)::startsWith))
                 .flatMap(command -> ADDRESS_OPTIONS.stream().map(option -> Arguments.of(lineOf(command), option)));
     }
@@ -97,6 +100,11 @@ final class GivenAddressTest {
         var below = line.getSubcommands().values().stream().distinct().flatMap(GivenAddressTest::runnable);
         boolean runs = line.getSubcommands().isEmpty() || spec.userObject() instanceof Callable<?>;
         return runs ? Stream.concat(Stream.of(spec), below) : below;
+    }
+
+    /// A parser of one command is built much faster than that of all.
+    private static Class<?> classOf(String name) {
+        return Objects.requireNonNull(ALL.getSubcommands().get(name)).getCommand().getClass();
     }
 
     private static String nameOf(CommandSpec command) {
@@ -130,10 +138,10 @@ final class GivenAddressTest {
             if (command.startsWith("takeover")) words.addAll(List.of("--from", given.address()));
 
             var text = new StringWriter();
-            int code = CommandLineProgram.parserOf(new Main())
+            int code = CommandLineProgram.parserOf(classOf(words.getFirst()))
                     .setOut(new PrintWriter(new StringWriter()))
                     .setErr(new PrintWriter(text, true))
-                    .execute(words.toArray(String[]::new));
+                    .execute(words.stream().skip(1).toArray(String[]::new));
 
             assertThat(given.received).as("%s: %s", words, text).isNotEmpty();
             // Asking a node which cluster it belongs to is harmless.

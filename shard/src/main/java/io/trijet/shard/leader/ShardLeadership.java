@@ -66,7 +66,7 @@ public final class ShardLeadership {
         var leader = leader();
         if (leader.isEmpty()) {
             var remedy = config.electsLeaders()
-                    ? "a majority of the nodes elects one"
+                    ? "a majority of its voters elects one"
                     : "start the last one, or promote a node";
             return "node " + config.self() + " does not lead " + shard + " and knows no leader; " + remedy;
         }
