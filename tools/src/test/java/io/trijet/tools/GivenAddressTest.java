@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools;
 
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.tools.cli.CommandLineProgram;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -104,7 +104,9 @@ final class GivenAddressTest {
 
     /// A parser of one command is built much faster than that of all.
     private static Class<?> classOf(String name) {
-        return Objects.requireNonNull(ALL.getSubcommands().get(name)).getCommand().getClass();
+        return Objects.requireNonNull(ALL.getSubcommands().get(name))
+                .getCommand()
+                .getClass();
     }
 
     private static String nameOf(CommandSpec command) {

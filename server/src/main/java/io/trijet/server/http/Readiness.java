@@ -66,7 +66,7 @@ final class Readiness {
         if (silent.isEmpty())
             return "this node hears all others, and they elect one as soon as a majority answers in time: if this lasts,"
                     + " the machines or their disks are overloaded";
-        return "a majority of the nodes elects one as soon as they hear each other. Not heard here: " + silent
+        return "a majority of its voters elects one as soon as they hear each other. Not heard here: " + silent
                 + ". Start them if they do not run; if they do, the machines or the network between them are overloaded";
     }
 
