@@ -69,6 +69,10 @@ enum Fault {
     CHANGE_VOTERS,
     /// The cluster was formed without its last shard, which an operator adds.
     ADD_SHARD,
+    /// The nodes' configuration files differ in their retention, and change with restarts and replaced disks.
+    OTHER_FILES,
+    /// An operator changes the retention of the cluster, of nodes and of the topic, and gives the topic more queues.
+    EDIT_SETTINGS,
     /// An operator takes backups, of which many are interrupted, and in the end restores one into a new cluster.
     BACKUP,
     /// A second cluster is formed with the same configuration and the same archive, where there is one.
@@ -82,6 +86,11 @@ enum Fault {
     /// True if version 0.1.0 does not notice it, or cannot do it.
     boolean needsNewVersion() {
         return this == OLD_COPY || this == CHANGE_VOTERS || this == ADD_SHARD || this == SECOND_CLUSTER;
+    }
+
+    /// True if it only matters where retention deletes within seconds.
+    boolean variesRetention() {
+        return this == OTHER_FILES || this == EDIT_SETTINGS;
     }
 
     /// True if a single voter could lose for ever what only it had.
@@ -110,6 +119,8 @@ enum Fault {
                     WRONG_CLOCK,
                     ARCHIVE_DOWN,
                     UPGRADE,
+                    OTHER_FILES,
+                    EDIT_SETTINGS,
                     BACKUP,
                     SECOND_CLUSTER -> true;
         };

@@ -96,6 +96,7 @@ final class InvariantWatcher {
             checkEnds(process, replication);
             if (replication.leadership() instanceof Leadership.Leading(long term)) {
                 growth.sawLeader(shard.name(), term, replication.end(), world.nanos());
+                growth.sawStart(shard.name(), replication.start(), world.nanos());
                 checkLeader(process, term);
             }
             if (shard.indexedEnd() > replication.safeEnd())

@@ -21,6 +21,7 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
     /// Most runs write more.
     private static final long LEAST_KIBIBYTES = 32;
 
+    private static final long MIN_AGE_MILLIS = 500;
     private static final int MOST_SEGMENTS = 3;
     private static final int MOST_SEGMENTS_FOR_REPLICAS = 2;
 
@@ -28,7 +29,7 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
         boolean isBySize = chance.nextInt(3) > 0;
         boolean isByAge = chance.nextInt(3) == 0 || !isBySize;
         long bytes = segmentBytes * (1 + chance.nextInt(MOST_SEGMENTS));
-        var age = Duration.ofMillis(500 + chance.nextInt(4_000));
+        var age = Duration.ofMillis(MIN_AGE_MILLIS + chance.nextInt(4_000));
         long forReplicas = segmentBytes * chance.nextInt(1 + MOST_SEGMENTS_FOR_REPLICAS);
         boolean isTopicKept = chance.nextBoolean();
         boolean isTopicSized = chance.nextInt(3) > 0;
@@ -56,8 +57,13 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
 
     /// Attributes of the clients' topics: ten years, whatever the clocks show.
     String topicAttributes() {
-        var size = isTopicSized() ? ",+reserve.size=" + topicKibibytes + "KiB" : "";
-        return isTopicKept() ? "+reserve.time=87600" + size : "";
+        return topicAttributes(1);
+    }
+
+    /// The same with a size that is so many times larger, and a time that is a year shorter for each step.
+    String topicAttributes(int factor) {
+        var size = isTopicSized() ? ",+reserve.size=" + topicKibibytes * factor + "KiB" : "";
+        return isTopicKept() ? "+reserve.time=" + (87_600 - 8_760 * (factor - 1)) + size : "";
     }
 
     static RetentionPlan byLimits(Duration keep, long maxBytes, long forReplicasBytes) {
@@ -69,17 +75,38 @@ record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isS
                 0);
     }
 
-    /// What retention may delete under this plan, for the checks. On a full disk the oldest segment may go at
-    /// any time. A clock that is wrong by less than a second counts as right.
+    /// Other limits of the same kind: each that deletes is up to four times smaller or larger.
+    Retention.Limits varied(RandomGenerator chance, long segmentBytes) {
+        long millis = Math.max(MIN_AGE_MILLIS, (limits.keep().toMillis() << chance.nextInt(5)) / 4);
+        boolean isBySize = limits.maxBytes() != Retention.Limits.DEFAULT.maxBytes();
+        long bytes = Math.max(segmentBytes, (limits.maxBytes() / 4) << chance.nextInt(5));
+        return new Retention.Limits(
+                isByAge(limits) ? Duration.ofMillis(millis) : limits.keep(),
+                isBySize ? bytes : limits.maxBytes(),
+                limits.earlyPercent(),
+                limits.refusePercent());
+    }
+
+    static boolean isByAge(Retention.Limits limits) {
+        return limits.keep().compareTo(Retention.Limits.DEFAULT.keep()) < 0;
+    }
+
+    static boolean areClocksMoved(RunPlan plan) {
+        return plan.faults().contains(Fault.CLOCK_JUMP) || plan.faults().contains(Fault.WRONG_CLOCK);
+    }
+
+    /// A clock that is wrong by less than a second counts as right.
+    static long judgedAge(RunPlan plan, long keepNanos) {
+        return Math.max(0, keepNanos - (areClocksMoved(plan) ? RunPlan.SECOND : 0));
+    }
+
+    /// What retention may delete under this plan, for the checks. Only foreign files fill a simulated disk, so a
+    /// full one entitles to nothing.
     Allowance allowance(RunPlan plan) {
-        boolean isClockMoved =
-                plan.faults().contains(Fault.CLOCK_JUMP) || plan.faults().contains(Fault.WRONG_CLOCK);
-        long unnoticed = isClockMoved ? RunPlan.SECOND : 0;
         return new Allowance(
                 plan.segmentBytes(),
                 limits.maxBytes(),
-                Math.max(0, limits.keep().toNanos() - unnoticed),
-                plan.faults().contains(Fault.DISK_FULL),
+                judgedAge(plan, limits.keep().toNanos()),
                 isTopicKept() ? topicKibibytes << 10 : 0);
     }
 }

@@ -108,7 +108,7 @@ record RunPlan(
         var keeping = world.random("keeping");
         // A second cluster meets the first one in the archive.
         boolean needsArchive = choice.with().contains(Fault.SECOND_CLUSTER);
-        boolean isShort = keeping.nextInt(3) > 0 || needsArchive;
+        boolean isShort = keeping.nextInt(3) > 0 || needsArchive || choice.with().stream().anyMatch(Fault::variesRetention);
         var faults = faults(world, chosen, flush, isShort, choice);
         boolean isSmall = usualNodes < 5 && !faults.contains(Fault.CHANGE_VOTERS);
         int nodes = choice.nodes().orElseGet(() -> isSmall ? usualNodes : largerCluster(world));
@@ -192,6 +192,9 @@ record RunPlan(
             if (world.random("is there " + fault).nextInt(3) > 0 && fault.fits(mode, flush)) chosen.add(fault);
         }
         if (!isShort) chosen.remove(Fault.STAY_AWAY);
+        if (!isShort) chosen.removeIf(Fault::variesRetention);
+        if (world.random("files").nextBoolean()) chosen.remove(Fault.OTHER_FILES);
+        if (world.random("editor").nextBoolean()) chosen.remove(Fault.EDIT_SETTINGS);
         if (world.random("upgrade").nextBoolean()) chosen.remove(Fault.UPGRADE);
         if (world.random("voters").nextBoolean()) chosen.remove(Fault.CHANGE_VOTERS);
         if (world.random("added").nextInt(3) > 0) chosen.remove(Fault.ADD_SHARD);

@@ -9,24 +9,16 @@ import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
-import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationView;
-import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
-import io.trijet.shard.config.TransactionLimits;
 import io.trijet.simulation.checker.Violation;
-import io.trijet.storage.DivergedLimits;
-import io.trijet.storage.ScrubConfig;
-import io.trijet.storage.StorageConfig;
-import io.trijet.storage.index.IndexConfig;
 import io.trijet.world.SimulatedArchive;
 import io.trijet.world.SimulatedNetwork;
 import io.trijet.world.SimulatedNode;
 import io.trijet.world.VirtualClock;
 import io.trijet.world.World;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,16 +37,11 @@ final class SimulatedCluster {
     static final int PORT = 10_911;
 
     private static final List<String> SHARDS = List.of(SHARD, "broker-b", "broker-c");
-    private static final Duration UPKEEP = Duration.ofMillis(500);
-    /// Shorter than most faults, so that copies are made again amid the others.
-    private static final Duration REPAIR_AFTER = Duration.ofMillis(700);
-    /// Producers are asked soon, and until they know.
-    private static final TransactionLimits CHECKS =
-            new TransactionLimits(Duration.ofSeconds(1), Duration.ofSeconds(2), 1000);
     private static final long RESTART_NANOS = 1_000 * RunPlan.MILLI;
 
     private final World world;
     private final RunPlan plan;
+    private final ConfigurationFiles files;
     private final SimulatedNetwork network;
     private final ClusterSite site;
     private final List<SimulatedMember> members;
@@ -75,6 +62,7 @@ final class SimulatedCluster {
         this.site = site;
         this.world = world;
         this.plan = plan;
+        files = new ConfigurationFiles(world, plan);
         this.situations = situations;
         this.violated = violated;
         network = new SimulatedNetwork(world);
@@ -340,7 +328,7 @@ final class SimulatedCluster {
                 listed,
                 initialShards(),
                 plan.mode(),
-                settings(),
+                files.read(self),
                 addresses(own.broker()));
     }
 
@@ -357,53 +345,6 @@ final class SimulatedCluster {
         return IntStream.range(0, plan.shards())
                 .mapToObj(shard -> new Address(first.host(), first.port() + shard))
                 .toList();
-    }
-
-    /// If retention deletes, index and checkpoints are saved early, because retention waits for them.
-    private NodeConfig.Settings settings() {
-        var usual = NodeConfig.Settings.defaults(storage(), plan.flush());
-        var limits = usual.limits()
-                .with(Limit.MAX_PENDING_TRANSACTIONS, 1000)
-                .with(Limit.REPAIR_AFTER, REPAIR_AFTER)
-                .with(Limit.ARCHIVE_GRACE, SharedArchive.grace(plan))
-                // The plan says which shards there are.
-                .with(Limit.ADD_BROKER_NAMES_AFTER, Duration.ofDays(1));
-        var keeping = plan.keeping();
-        if (!keeping.isShort()) return usual.with(CHECKS).with(limits);
-        var replication = usual.replication();
-        return usual.with(CHECKS)
-                .with(new IndexConfig(64, plan.segmentBytes() / 4))
-                .with(keeping.limits())
-                .with(new ReplicationConfig(
-                        replication.flush(),
-                        replication.pace(),
-                        replication.shipping(),
-                        new ReplicationConfig.Limits(
-                                replication.limits().inSyncLagBytes(),
-                                keeping.forReplicasBytes(),
-                                replication.limits().checkpointBytes()),
-                        replication.elections()))
-                .with(limits.with(Limit.CHECKPOINT_INTERVAL, UPKEEP)
-                        .with(Limit.CHECKPOINT_LOG_BYTES, plan.segmentBytes() / 4)
-                        .with(Limit.RETENTION_INTERVAL, UPKEEP)
-                        .with(Limit.ARCHIVE_AFTER, 1 + plan.segmentBytes() * (world.seed() & 1)));
-    }
-
-    /// Small sizes, so that segments roll, batches split and files fill up all the time. If bits rot, every
-    /// start checks every record; directed tests cover damage that only a reader would find.
-    private StorageConfig storage() {
-        int segment = Math.toIntExact(plan.segmentBytes());
-        var defaults = StorageConfig.withSegments(segment);
-        return new StorageConfig(
-                segment,
-                defaults.maxRecordBytes(),
-                segment / 4,
-                segment / 2,
-                defaults.markInterval(),
-                plan.faults().contains(Fault.ROT),
-                new ScrubConfig(8L << 20, Duration.ofSeconds(1)),
-                new DivergedLimits(64L << 20, 20),
-                segment);
     }
 
     interface Work<T> {

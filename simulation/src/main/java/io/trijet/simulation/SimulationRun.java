@@ -46,6 +46,7 @@ final class SimulationRun {
     private final SimulatedFifoTopic fifo;
     private final Demands demands;
     private final Convergence convergence;
+    private final EntitlementWatcher entitlement;
     private final SimulatedLoad load;
     private final FaultInjector faults;
     private final SimulatedBackups backups;
@@ -64,6 +65,7 @@ final class SimulationRun {
         fifo = new SimulatedFifoTopic(cluster, this::violated);
         demands = new Demands(cluster);
         convergence = new Convergence(cluster);
+        entitlement = new EntitlementWatcher(cluster);
         load = new SimulatedLoad(cluster, demands);
         faults = new FaultInjector(cluster, operator, load.machines());
         backups = new SimulatedBackups(cluster, this::violated);
@@ -110,16 +112,19 @@ final class SimulationRun {
         upgrade.start();
         voterChanges.start();
         addition.start();
+        var finishEdits = SimulatedEdits.start(cluster, demands);
         fifo.start();
         runFaults();
         faults.repair();
         recover();
+        finishEdits.run();
         backups.finish();
         settle();
         judge();
         // Outside of raft a leader that was replaced may not know it, and confirms an old end.
         boolean isBinding = promise().acknowledgedSurvives() && !operator.hasPromoted();
         backups.restore(load.history(), isBinding);
+        new IdleLog(cluster, demands).check(entitlement);
     }
 
     /// Commands wait for their work, so they run here and not in an event.
@@ -137,6 +142,7 @@ final class SimulationRun {
     private void form() throws IOException {
         cluster.format();
         cluster.start();
+        entitlement.start();
         operator.start();
         new LogReader(cluster).start();
         demands.demand("the cluster forms", FORM_NANOS, cluster::isLed);
@@ -219,7 +225,7 @@ final class SimulationRun {
                             .filter(replicas.getLast()::lacksFirst)
                             .count());
         load.checkLogs(promise(), starts, this::violated);
-        var allowance = plan.keeping().allowance(plan);
+        var allowance = entitlement.allowance();
         var evidence = new RunEvidence(load.history(), replicas, promise(), allowance, growth);
         violations.addAll(Checks.run(evidence));
         var numbers = RunSummary.of(evidence);

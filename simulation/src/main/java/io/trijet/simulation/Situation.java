@@ -85,6 +85,11 @@ enum Situation {
     BATCH_SENT,
     /// Messages of a topic that is kept had to make room for others.
     TOPIC_TOO_LARGE,
+    /// An operator changed the retention while the cluster ran.
+    RETENTION_EDITED,
+    TOPIC_EDITED,
+    /// What was due was deleted although nothing more was written.
+    IDLE_LOG_DELETED,
     /// A broker asked what became of a transaction.
     TRANSACTION_CHECKED,
     TRANSACTION_COMMITTED(BrokerMetric.TRANSACTIONS_COMMITTED),

@@ -1,23 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation.checker;
 
-/// Part of the log that retention may delete by its configuration: whole segments,
-/// and only what is more than `maxBytes` before the log's end or was full for longer than `keepNanos`.
+import java.util.List;
+
+/// Part of the log that the cluster was entitled to delete: whole segments, by the limits of each period.
 ///
-/// Time is that of the world, whatever the nodes' clocks showed. `mayDeleteEarly`: a disk was full, so the oldest
-/// segment may go whatever its age. So many bytes of the messages, the youngest, stay all the same, besides the log:
-/// `keptBytes` is 0 if none do, and `ALL` if all do.
-public record Allowance(long segmentBytes, long maxBytes, long keepNanos, boolean mayDeleteEarly, long keptBytes) {
+/// Time is that of the world, whatever the nodes' clocks showed. So many bytes of the messages, the youngest, stay all
+/// the same, besides the log: `keptBytes` is 0 if none do, and `ALL` if all do.
+public record Allowance(long segmentBytes, List<Period> periods, long keptBytes) {
     /// Or more: the plan counts in KiB.
     private static final long ALL = Long.MAX_VALUE >> 10 << 10;
 
+    /// During this time, what was more than `maxBytes` before the log's end or full for longer than `keepNanos` was due.
+    public record Period(long fromNanos, long untilNanos, long maxBytes, long keepNanos) {
+        public Period until(long nanos) {
+            return new Period(fromNanos, nanos, maxBytes, keepNanos);
+        }
+    }
+
     public Allowance {
+        periods = List.copyOf(periods);
         if (segmentBytes <= 0) throw new IllegalArgumentException("segments of " + segmentBytes + " bytes");
+    }
+
+    /// The limits never change.
+    public Allowance(long segmentBytes, long maxBytes, long keepNanos, long keptBytes) {
+        this(segmentBytes, List.of(new Period(0, Long.MAX_VALUE, maxBytes, keepNanos)), keptBytes);
+    }
+
+    public Allowance with(List<Period> others) {
+        return new Allowance(segmentBytes, others, keptBytes);
     }
 
     /// Nothing may be deleted.
     public static Allowance none(long segmentBytes) {
-        return new Allowance(segmentBytes, Long.MAX_VALUE, Long.MAX_VALUE, false, 0);
+        return new Allowance(segmentBytes, Long.MAX_VALUE, Long.MAX_VALUE, 0);
     }
 
     /// No message may be deleted, whatever becomes of the log.

@@ -11,8 +11,13 @@ import java.util.TreeMap;
 /// End of each shard's log over time. Not thread-safe. Members are observed only now and then, so a time is
 /// known as a lower or an upper bound.
 public final class LogGrowth {
+    /// Members are looked at more often than this.
+    private static final long UNSEEN_NANOS = 100_000_000;
+
     private final Map<String, NavigableMap<Long, Long>> furthest = new HashMap<>();
     private final Map<String, List<Look>> leaders = new HashMap<>();
+
+    private final Map<String, NavigableMap<Long, Long>> starts = new TreeMap<>();
 
     private record Look(long term, long end, long nanos) {}
 
@@ -25,6 +30,26 @@ public final class LogGrowth {
     /// The log of the leader of `term` ends at `end` now.
     public void sawLeader(String broker, long term, long end, long nanos) {
         leaders.computeIfAbsent(broker, _ -> new ArrayList<>()).add(new Look(term, end, nanos));
+    }
+
+    /// A leader's log begins at `start` now.
+    public void sawStart(String broker, long start, long nanos) {
+        if (start > 0) starts.computeIfAbsent(broker, _ -> new TreeMap<>()).putIfAbsent(start, nanos);
+    }
+
+    /// For each broker, the positions at which a leader's log began, and when that was first seen.
+    Map<String, NavigableMap<Long, Long>> starts() {
+        return starts;
+    }
+
+    /// A position that no log had passed at this time.
+    long endBy(String broker, long nanos) {
+        long end = 0;
+        for (var seen : furthest.getOrDefault(broker, new TreeMap<>()).entrySet()) {
+            end = seen.getKey();
+            if (seen.getValue() - UNSEEN_NANOS > nanos) return end;
+        }
+        return nanos == Long.MAX_VALUE || end == 0 ? Long.MAX_VALUE : end;
     }
 
     /// A time at which no log had reached `position` yet.

@@ -4,7 +4,7 @@ package io.trijet.simulation.checker;
 import java.util.function.Consumer;
 
 /// A log must not begin after the start position that a leader logged, and that position must follow from the
-/// retention limits. A message missing because it lies before the start was therefore deleted correctly.
+/// limits that the cluster had. A message missing because it lies before the start was therefore deleted correctly.
 final class RetentionKeepsItsLimits implements Check {
     /// Allows for the drift of clocks.
     private static final double SLACK = 0.999;
@@ -21,6 +21,12 @@ final class RetentionKeepsItsLimits implements Check {
             });
             for (var logged : replica.loggedStarts()) checkLogged(evidence, replica, logged, violated);
         }
+        // The final logs have only the last few of these records.
+        evidence.growth().starts().forEach((broker, starts) -> starts.forEach((start, nanos) -> {
+            if (!wasDue(evidence, broker, start, evidence.growth().endBy(broker, nanos), nanos))
+                violated.accept("start " + start + " of " + broker + ", seen at " + nanos + " ns, does not follow from "
+                        + evidence.allowance());
+        }));
     }
 
     private static void checkLogged(
@@ -29,24 +35,25 @@ final class RetentionKeepsItsLimits implements Check {
             ReplicaContents.LoggedStart logged,
             Consumer<String> violated) {
         var allowance = evidence.allowance();
-        if (allowance.mayDeleteEarly()) return;
         boolean isWhole = logged.start() % allowance.segmentBytes() == 0 && logged.start() <= logged.position();
-        if (isWhole && (isTooLarge(allowance, logged) || isTooOld(evidence, logged))) return;
+        long decided = evidence.growth().notAfter(logged.broker(), logged.term(), logged.position());
+        if (isWhole && wasDue(evidence, logged.broker(), logged.start(), logged.position(), decided)) return;
         violated.accept("start " + logged.start() + " of " + logged.broker() + ", logged at " + logged.position()
                 + " and found on " + replica.node() + ", does not follow from " + allowance);
     }
 
-    private static boolean isTooLarge(Allowance allowance, ReplicaContents.LoggedStart logged) {
-        long lastDeleted = logged.start() - allowance.segmentBytes();
-        return logged.position() - lastDeleted > allowance.maxBytes();
-    }
-
-    /// The last deleted segment was full when the log reached the new start.
-    private static boolean isTooOld(RunEvidence evidence, ReplicaContents.LoggedStart logged) {
-        var allowance = evidence.allowance();
-        if (allowance.keepNanos() == Long.MAX_VALUE) return false;
-        long full = evidence.growth().notBefore(logged.broker(), logged.start());
-        long decided = evidence.growth().notAfter(logged.broker(), logged.term(), logged.position());
-        return decided - full > allowance.keepNanos() * SLACK;
+    /// Whether the segment before `start` was due at some time up to `nanos`, when the log ended at `end` at most.
+    private static boolean wasDue(RunEvidence evidence, String broker, long start, long end, long nanos) {
+        var growth = evidence.growth();
+        long lastDeleted = start - evidence.allowance().segmentBytes();
+        long full = growth.notBefore(broker, start);
+        for (var period : evidence.allowance().periods()) {
+            if (period.fromNanos() > nanos) continue;
+            long until = Math.min(nanos, period.untilNanos());
+            boolean isTooLarge = Math.min(end, growth.endBy(broker, until)) - lastDeleted > period.maxBytes();
+            boolean isTooOld = period.keepNanos() != Long.MAX_VALUE && until - full > period.keepNanos() * SLACK;
+            if (isTooLarge || isTooOld) return true;
+        }
+        return false;
     }
 }

@@ -186,8 +186,9 @@ final class ChecksTest {
         bothBeginAt(2 * SIZE, 4 * SIZE);
         allowance = bySize(4 * SIZE);
         assertThat(violations()).isNotEmpty().allMatch(each -> each.contains("does not follow from"));
-        allowance = new Allowance(2 * SIZE, 4 * SIZE, Long.MAX_VALUE, true, 0);
-        assertThat(violations()).as("a full disk").isEmpty();
+        var smaller = new Allowance.Period(5, Long.MAX_VALUE, SIZE, Long.MAX_VALUE);
+        allowance = allowance.with(List.of(allowance.periods().getFirst().until(5), smaller));
+        assertThat(violations()).as("a size that was made smaller").isEmpty();
     }
 
     @Test
@@ -225,7 +226,7 @@ final class ChecksTest {
 
     @Test
     void a_topic_that_lost_what_would_fit_or_has_too_much_is_found() {
-        allowance = new Allowance(2 * SIZE, Long.MAX_VALUE, Long.MAX_VALUE, false, 32 << 10);
+        allowance = new Allowance(2 * SIZE, Long.MAX_VALUE, Long.MAX_VALUE, 32 << 10);
         for (int i = 0; i < 3; i++) sent(i, "m" + i, 1, SendOutcome.OK, i);
         both(2, "m2");
         for (var replica : List.of(n0, n1)) replica.topicBegins();
@@ -241,11 +242,11 @@ final class ChecksTest {
     }
 
     private static Allowance bySize(long maxBytes) {
-        return new Allowance(2 * SIZE, maxBytes, Long.MAX_VALUE, false, 0);
+        return new Allowance(2 * SIZE, maxBytes, Long.MAX_VALUE, 0);
     }
 
     private static Allowance byAge(long nanos) {
-        return new Allowance(2 * SIZE, Long.MAX_VALUE, nanos, false, 0);
+        return new Allowance(2 * SIZE, Long.MAX_VALUE, nanos, 0);
     }
 
     private void bothBeginAt(long start, long loggedAt) {

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.NodeId;
+import io.trijet.replication.ReplicationConfig;
+import io.trijet.shard.config.Limit;
+import io.trijet.shard.config.LiveSettings;
+import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.config.NodeConfig.Settings;
+import io.trijet.shard.config.SettingsReader;
+import io.trijet.shard.config.TransactionLimits;
+import io.trijet.storage.DivergedLimits;
+import io.trijet.storage.Retention;
+import io.trijet.storage.ScrubConfig;
+import io.trijet.storage.StorageConfig;
+import io.trijet.storage.index.IndexConfig;
+import io.trijet.world.World;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/// Each machine's configuration file. With `OTHER_FILES` every new process may find another retention
+/// there: after a restart, on a replaced disk, or on a node that is added.
+final class ConfigurationFiles implements SettingsReader {
+    /// In milliseconds.
+    static final String RETENTION = "retention";
+    /// In bytes.
+    static final String RETENTION_SIZE = "retention-size";
+
+    private static final Duration UPKEEP = Duration.ofMillis(500);
+    /// Shorter than most faults, so that copies are made again amid the others.
+    private static final Duration REPAIR_AFTER = Duration.ofMillis(700);
+    /// Producers are asked soon, and until they know.
+    private static final TransactionLimits CHECKS =
+            new TransactionLimits(Duration.ofSeconds(1), Duration.ofSeconds(2), 1000);
+
+    private final World world;
+    private final RunPlan plan;
+    private final Map<NodeId, RandomGenerator> chances = new HashMap<>();
+    private final Map<NodeId, Retention.Limits> files = new HashMap<>();
+
+    ConfigurationFiles(World world, RunPlan plan) {
+        this.world = world;
+        this.plan = plan;
+    }
+
+    /// The settings of a process that starts on this machine now.
+    LiveSettings read(NodeId node) {
+        var common = common();
+        if (!plan.faults().contains(Fault.OTHER_FILES)) return new LiveSettings(common, this);
+        var chance = chances.computeIfAbsent(node, _ -> world.random("file of " + node));
+        if (!files.containsKey(node) || chance.nextBoolean())
+            files.put(node, plan.keeping().varied(chance, plan.segmentBytes()));
+        return new LiveSettings(common.with(files.getOrDefault(node, common.retention())), this);
+    }
+
+    /// If retention deletes, index and checkpoints are saved early, because retention waits for them.
+    private Settings common() {
+        var usual = Settings.defaults(storage(), plan.flush());
+        var limits = usual.limits()
+                .with(Limit.MAX_PENDING_TRANSACTIONS, 1000)
+                .with(Limit.REPAIR_AFTER, REPAIR_AFTER)
+                .with(Limit.ARCHIVE_GRACE, SharedArchive.grace(plan))
+                // The plan says which shards there are.
+                .with(Limit.ADD_BROKER_NAMES_AFTER, Duration.ofDays(1));
+        var keeping = plan.keeping();
+        if (!keeping.isShort()) return usual.with(CHECKS).with(limits);
+        var replication = usual.replication();
+        return usual.with(CHECKS)
+                .with(new IndexConfig(64, plan.segmentBytes() / 4))
+                .with(keeping.limits())
+                .with(new ReplicationConfig(
+                        replication.flush(),
+                        replication.pace(),
+                        replication.shipping(),
+                        new ReplicationConfig.Limits(
+                                replication.limits().inSyncLagBytes(),
+                                keeping.forReplicasBytes(),
+                                replication.limits().checkpointBytes()),
+                        replication.elections()))
+                .with(limits.with(Limit.CHECKPOINT_INTERVAL, UPKEEP)
+                        .with(Limit.CHECKPOINT_LOG_BYTES, plan.segmentBytes() / 4)
+                        .with(Limit.RETENTION_INTERVAL, UPKEEP)
+                        .with(Limit.ARCHIVE_AFTER, 1 + plan.segmentBytes() * (world.seed() & 1)));
+    }
+
+    /// Small sizes, so that segments roll, batches split and files fill up all the time. If bits rot, every
+    /// start checks every record; directed tests cover damage that only a reader would find.
+    private StorageConfig storage() {
+        int segment = Math.toIntExact(plan.segmentBytes());
+        var defaults = StorageConfig.withSegments(segment);
+        return new StorageConfig(
+                segment,
+                defaults.maxRecordBytes(),
+                segment / 4,
+                segment / 2,
+                defaults.markInterval(),
+                plan.faults().contains(Fault.ROT),
+                new ScrubConfig(8L << 20, Duration.ofSeconds(1)),
+                new DivergedLimits(64L << 20, 20),
+                segment);
+    }
+
+    @Override
+    public SortedMap<String, String> checked(Map<String, String> given) {
+        return new TreeMap<>(given);
+    }
+
+    @Override
+    public String key(String name) {
+        return name;
+    }
+
+    @Override
+    public Settings settings(Settings first, Map<String, String> cluster, Map<String, String> node) {
+        return first.with(changed(changed(first.retention(), cluster), node));
+    }
+
+    /// The limits with those values replaced that `settings` has.
+    static Retention.Limits changed(Retention.Limits limits, Map<String, String> settings) {
+        var keep = settings.get(RETENTION);
+        var size = settings.get(RETENTION_SIZE);
+        return new Retention.Limits(
+                keep == null ? limits.keep() : Duration.ofMillis(Long.parseLong(keep)),
+                size == null ? limits.maxBytes() : Long.parseLong(size),
+                limits.earlyPercent(),
+                limits.refusePercent());
+    }
+}

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.broker.BrokerNode;
+import io.trijet.environment.NodeId;
+import io.trijet.shard.retention.ClusterRetention;
+import io.trijet.shard.state.SettingsTable;
+import io.trijet.simulation.checker.Allowance;
+import io.trijet.storage.Retention;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+
+/// Works out what the cluster is entitled to delete at each time, while files, settings and nodes change. It reads
+/// the files and the replicated settings, and never asks a node what it makes of them.
+///
+/// The entitlement is the largest value of any node. A change towards less entitles at once. A change towards more
+/// binds once every running node has it in its log.
+final class EntitlementWatcher {
+    private static final long LOOK_NANOS = 20 * RunPlan.MILLI;
+    /// No report of a node's previous process is on its way any longer than this.
+    private static final long LATE_NANOS = 3 * RunPlan.SECOND;
+
+    private final SimulatedCluster cluster;
+    /// The settings that a node may still act on, by version.
+    private final TreeMap<Long, SettingsTable> tables = new TreeMap<>();
+    private final Map<NodeId, Files> files = new HashMap<>();
+    private final List<Allowance.Period> periods = new ArrayList<>();
+
+    /// The file of one machine since `sinceNanos`, and those of its files that the cluster may still go by.
+    private static final class Files {
+        final Set<Retention.Limits> possible = new HashSet<>();
+        Retention.Limits current;
+        long sinceNanos;
+
+        Files(Retention.Limits first) {
+            current = first;
+        }
+    }
+
+    EntitlementWatcher(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    void start() {
+        var faults = cluster.plan().faults();
+        if (faults.contains(Fault.OTHER_FILES) || faults.contains(Fault.EDIT_SETTINGS)) look();
+    }
+
+    /// What retention was allowed to delete up to now.
+    Allowance allowance() {
+        var plan = cluster.plan();
+        var constant = plan.keeping().allowance(plan);
+        return periods.isEmpty() ? constant : constant.with(periods);
+    }
+
+    /// The cluster's limits once it has come to rest.
+    Retention.Limits settled() {
+        var table = cluster.leader().flatMap(SimulatedMember::broker).orElseThrow().catalog().settings();
+        var all = cluster.members().stream()
+                .map(member -> inEffect(fileOf(member), member.id(), table))
+                .toList();
+        return new Retention.Limits(
+                all.stream().map(Retention.Limits::keep).max(Comparator.naturalOrder()).orElseThrow(),
+                all.stream().mapToLong(Retention.Limits::maxBytes).max().orElseThrow(),
+                Retention.Limits.DEFAULT.earlyPercent(),
+                Retention.Limits.DEFAULT.refusePercent());
+    }
+
+    private void look() {
+        cluster.world().after(LOOK_NANOS, this::look);
+        var running = cluster.members().stream()
+                .flatMap(member -> member.broker().stream())
+                .toList();
+        lookAtSettings(running);
+        cluster.members().forEach(this::lookAtFile);
+        if (running.isEmpty()) return;
+        var binding = cluster.members().stream()
+                .filter(member -> !member.isAbsent())
+                .map(SimulatedMember::id)
+                .filter(node -> running.stream().allMatch(broker -> isListed(node, broker)))
+                .toList();
+        entitle(least(binding, Retention.Limits::maxBytes), least(binding, limits -> limits.keep().toNanos()));
+    }
+
+    private static boolean isListed(NodeId node, BrokerNode broker) {
+        return broker.config().members().stream().anyMatch(member -> member.node().equals(node));
+    }
+
+    /// A node that is down has to learn the current settings before it deletes.
+    private void lookAtSettings(List<BrokerNode> running) {
+        long floor = tables.isEmpty() ? 0 : tables.firstKey();
+        var shown = running.stream().map(broker -> broker.catalog().settings()).toList();
+        for (var table : shown) if (table.version() >= floor) tables.put(table.version(), table);
+        shown.stream()
+                .mapToLong(SettingsTable::version)
+                .min()
+                .ifPresent(oldest -> tables.headMap(oldest).clear());
+    }
+
+    private void lookAtFile(SimulatedMember member) {
+        var file = fileOf(member);
+        var known = files.computeIfAbsent(member.id(), _ -> new Files(file));
+        long now = cluster.world().nanos();
+        if (!file.equals(known.current) || !member.isServing()) known.sinceNanos = now;
+        known.current = file;
+        boolean isRecorded = cluster.members().size() == 1
+                || tables.values().stream()
+                        .allMatch(table -> recorded(member.id(), table).equals(List.of(file)));
+        if (isRecorded && now - known.sinceNanos > LATE_NANOS) known.possible.clear();
+        known.possible.add(file);
+    }
+
+    private static Retention.Limits fileOf(SimulatedMember member) {
+        return member.config().live().first().retention();
+    }
+
+    /// The node's file as the log has it; none if it has not.
+    private static List<Retention.Limits> recorded(NodeId node, SettingsTable table) {
+        var text = table.of(ClusterRetention.FILES_SCOPE).get(node.name());
+        if (text == null) return List.of();
+        var values = new HashMap<String, String>();
+        for (var pair : text.split(" ", -1)) values.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
+        return List.of(ConfigurationFiles.changed(Retention.Limits.DEFAULT, values));
+    }
+
+    private static Retention.Limits inEffect(Retention.Limits file, NodeId node, SettingsTable table) {
+        var changes = table.changesOf(node);
+        return ConfigurationFiles.changed(ConfigurationFiles.changed(file, changes.cluster()), changes.node());
+    }
+
+    /// The least that the largest value of these nodes can be.
+    private long least(List<NodeId> nodes, ToLongFunction<Retention.Limits> value) {
+        return tables.values().stream()
+                .mapToLong(table -> nodes.stream()
+                        .mapToLong(node -> least(node, table, value))
+                        .max()
+                        .orElse(0))
+                .min()
+                .orElse(0);
+    }
+
+    private long least(NodeId node, SettingsTable table, ToLongFunction<Retention.Limits> value) {
+        var possible = new ArrayList<>(recorded(node, table));
+        possible.addAll(Objects.requireNonNull(files.get(node)).possible);
+        return possible.stream()
+                .map(file -> inEffect(file, node, table))
+                .mapToLong(value)
+                .min()
+                .orElse(0);
+    }
+
+    private void entitle(long maxBytes, long keepNanos) {
+        var plan = cluster.plan();
+        long judgedNanos = RetentionPlan.judgedAge(plan, keepNanos);
+        if (!periods.isEmpty()) {
+            var last = periods.getLast();
+            if (last.maxBytes() == maxBytes && last.keepNanos() == judgedNanos) return;
+            periods.set(periods.size() - 1, last.until(cluster.world().nanos()));
+        }
+        long from = periods.isEmpty() ? 0 : cluster.world().nanos() - LOOK_NANOS;
+        periods.add(new Allowance.Period(from, Long.MAX_VALUE, maxBytes, judgedNanos));
+    }
+}

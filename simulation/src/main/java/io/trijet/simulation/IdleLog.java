@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.broker.view.NodeView;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.ReplicationView;
+import io.trijet.simulation.checker.ClientHistory;
+import io.trijet.storage.Retention;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks that every replica deletes what is due in bounded time, although nothing more is written.
+final class IdleLog {
+    /// Beyond the retention itself: for two checkpoints, the indexes, and a round each of leader and follower.
+    private static final long DELETION_NANOS = 30 * RunPlan.SECOND;
+    private static final long LOOK_NANOS = 7 * RunPlan.MILLI;
+    private static final long SEND_NANOS = 90 * RunPlan.SECOND;
+
+    private final SimulatedCluster cluster;
+    private final RunPlan plan;
+    private final Demands demands;
+
+    IdleLog(SimulatedCluster cluster, Demands demands) {
+        this.cluster = cluster;
+        this.demands = demands;
+        plan = cluster.plan();
+    }
+
+    /// The last step of a run, whose members were stopped to be judged: it would delete what the other checks read.
+    /// In a third of the seeds that delete, the cluster starts again and gets a burst that ends in a new segment.
+    void check(EntitlementWatcher entitlement) {
+        if (!plan.keeping().isShort() || cluster.world().random("idle log").nextInt(3) > 0) return;
+        for (var member : cluster.members()) {
+            member.release();
+            member.start();
+        }
+        demands.demand("the cluster starts once more", SEND_NANOS, () -> cluster.isWhole() && leaderEnd() > 0);
+        var limits = entitlement.settled();
+        demandDeletion(limits);
+        burst();
+        demandDeletion(limits);
+        cluster.situations().met(Situation.IDLE_LOG_DELETED);
+    }
+
+    private void burst() {
+        long segment = leaderEnd() / plan.segmentBytes();
+        var producer = new SimulatedProducer(
+                new SimulatedClient(cluster, new NodeId("burst")), SimulatedLoad.TOPIC, new ClientHistory());
+        producer.start();
+        demands.demand("a burst fills a segment", SEND_NANOS, () -> leaderEnd() / plan.segmentBytes() > segment);
+        producer.stop();
+    }
+
+    private long leaderEnd() {
+        return cluster.leader()
+                .flatMap(leader -> view(leader, SimulatedCluster.SHARD))
+                .map(ReplicationView::end)
+                .orElse(0L);
+    }
+
+    /// A segment that a wrong clock has dated may stay young for months, so only the size is demanded then.
+    private void demandDeletion(Retention.Limits limits) {
+        boolean isByAge = RetentionPlan.isByAge(limits) && !RetentionPlan.areClocksMoved(plan);
+        long maxBytes = isByAge ? plan.segmentBytes() : Math.max(plan.segmentBytes(), limits.maxBytes());
+        var world = cluster.world();
+        long deadline = world.nanos() + DELETION_NANOS + (isByAge ? limits.keep().toNanos() : 0);
+        while (!longerThan(maxBytes).isEmpty()) {
+            if (world.nanos() >= deadline)
+                throw new Demands.Unmet("an idle log is deleted in time", longerThan(maxBytes) + " with " + limits);
+            world.runFor(LOOK_NANOS);
+        }
+    }
+
+    private List<String> longerThan(long maxBytes) {
+        var found = new ArrayList<String>();
+        for (var member : cluster.members())
+            for (var shard : cluster.shards())
+                view(member, shard)
+                        .filter(log -> log.end() - log.start() > maxBytes)
+                        .ifPresent(log ->
+                                found.add(member.id() + " has " + shard + " from " + log.start() + " to " + log.end()));
+        return found;
+    }
+
+    private static Optional<ReplicationView> view(SimulatedMember member, String shard) {
+        return SimulatedCluster.shard(member, shard).map(NodeView.ShardView::replication);
+    }
+}
