@@ -41,6 +41,8 @@ import org.slf4j.LoggerFactory;
 public final class Housekeeping {
     private static final Logger logger = LoggerFactory.getLogger(Housekeeping.class);
     private static final long LEFT_BY_MESSAGES_BYTES = 1 << 16;
+    /// An index is written piece by piece as messages come. In an idle log only this writes it.
+    private static final int INDEX_PIECES_PER_SECOND = 32;
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
@@ -186,7 +188,7 @@ public final class Housekeeping {
             chores.forEach(Runnable::run);
             gauge();
             if (isRetentionDue()) retain();
-            if (areIndexesAwaited) sources.indexes.writeOn();
+            if (areIndexesAwaited) for (int i = 0; i < INDEX_PIECES_PER_SECOND; i++) sources.indexes.writeOn();
         } catch (IOException e) {
             throw new UncheckedIOException("housekeeping of " + config.self(), e);
         }
