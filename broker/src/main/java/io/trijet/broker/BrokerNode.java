@@ -42,6 +42,7 @@ import io.trijet.shard.forward.Forwarder;
 import io.trijet.shard.leader.ShardLeaders;
 import io.trijet.shard.quota.Excesses;
 import io.trijet.shard.quota.Quotas;
+import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.route.OperatorRequests;
 import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.Catalog;
@@ -73,7 +74,6 @@ public final class BrokerNode implements AutoCloseable {
     private final Forwarder forwarder;
     private final FailureDetector detector;
     private final AdmissionControl admission;
-    private final AccessControl access;
     private final ClusterState cluster;
     private final KnownNodes nodes;
     private final ShardLeaders leads;
@@ -118,7 +118,6 @@ public final class BrokerNode implements AutoCloseable {
         router = node.requests().router();
         quotas = node.requests().quotas();
         forwarder = node.requests().forwarder();
-        access = node.cluster().access();
         cluster = node.cluster();
         leads = node.routes().leads();
         var first = environment.lanes().apply(config.shards().getFirst());
@@ -268,6 +267,10 @@ public final class BrokerNode implements AutoCloseable {
         return cluster.disks();
     }
 
+    public ClusterRetention retention() {
+        return cluster.retention();
+    }
+
     /// The list of nodes that was heard last.
     public NodeList nodeList() {
         return config.nodes().list();
@@ -281,12 +284,12 @@ public final class BrokerNode implements AutoCloseable {
     /// Why a user who gives the secret itself, as over HTTP, may not do this to the cluster; empty if it may.
     /// `what` and `host` are for the log.
     public Optional<String> refusal(Credentials given, Action action, String what, String host) {
-        return access.refusal(given, action, what, host);
+        return access().refusal(given, action, what, host);
     }
 
     /// Who may do what.
     public AccessControl access() {
-        return access;
+        return cluster.access();
     }
 
     /// Who was above which quota since this node was started.
@@ -304,7 +307,7 @@ public final class BrokerNode implements AutoCloseable {
         return ShardStatus.join(
                 config,
                 startedWallMillis,
-                admission.shutBecause().or(access::tooEarly),
+                admission.shutBecause().or(access()::tooEarly),
                 drained.isDone(),
                 replicas.all().stream()
                         .filter(shard -> !config.added().isComing(shard.number()))

@@ -373,6 +373,17 @@ class NodeTest {
     }
 
     @Test
+    void a_preview_names_a_shorter_retention_and_changes_nothing() throws Exception {
+        var answer = post("/v1/config/preview", "application/json", "{\"set\":{\"fileReservedTime\":\"1\"}}");
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        var preview = JSON.readTree(answer.body());
+        assertThat(preview.at("/shortened/0/to").asString()).isEqualTo("1h");
+        assertThat(preview.at("/counts/0/brokerName").asString()).isEqualTo("broker-a");
+        assertThat(RunningSettings.print(Configuration.load(null, Map.of(), flags)))
+                .doesNotContain("retention = 1h");
+    }
+
+    @Test
     void a_single_node_that_leads_already_says_so_when_promoted() throws Exception {
         var response = post("/v1/promote", "application/json", "{\"group\":\"broker-a\"}");
         assertThat(response.statusCode()).as(response.body()).isIn(200, 409);

@@ -5,7 +5,6 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.LiveSettings;
-import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeConfig.Settings;
 import io.trijet.shard.config.SettingsReader;
 import io.trijet.shard.config.TransactionLimits;

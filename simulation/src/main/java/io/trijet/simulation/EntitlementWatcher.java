@@ -63,12 +63,19 @@ final class EntitlementWatcher {
 
     /// The cluster's limits once it has come to rest.
     Retention.Limits settled() {
-        var table = cluster.leader().flatMap(SimulatedMember::broker).orElseThrow().catalog().settings();
+        var table = cluster.leader()
+                .flatMap(SimulatedMember::broker)
+                .orElseThrow()
+                .catalog()
+                .settings();
         var all = cluster.members().stream()
                 .map(member -> inEffect(fileOf(member), member.id(), table))
                 .toList();
         return new Retention.Limits(
-                all.stream().map(Retention.Limits::keep).max(Comparator.naturalOrder()).orElseThrow(),
+                all.stream()
+                        .map(Retention.Limits::keep)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow(),
                 all.stream().mapToLong(Retention.Limits::maxBytes).max().orElseThrow(),
                 Retention.Limits.DEFAULT.earlyPercent(),
                 Retention.Limits.DEFAULT.refusePercent());
@@ -87,11 +94,14 @@ final class EntitlementWatcher {
                 .map(SimulatedMember::id)
                 .filter(node -> running.stream().allMatch(broker -> isListed(node, broker)))
                 .toList();
-        entitle(least(binding, Retention.Limits::maxBytes), least(binding, limits -> limits.keep().toNanos()));
+        entitle(
+                least(binding, Retention.Limits::maxBytes),
+                least(binding, limits -> limits.keep().toNanos()));
     }
 
     private static boolean isListed(NodeId node, BrokerNode broker) {
-        return broker.config().members().stream().anyMatch(member -> member.node().equals(node));
+        return broker.config().members().stream()
+                .anyMatch(member -> member.node().equals(node));
     }
 
     /// A node that is down has to learn the current settings before it deletes.
@@ -127,7 +137,8 @@ final class EntitlementWatcher {
         var text = table.of(ClusterRetention.FILES_SCOPE).get(node.name());
         if (text == null) return List.of();
         var values = new HashMap<String, String>();
-        for (var pair : text.split(" ", -1)) values.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
+        for (var pair : text.split(" ", -1))
+            values.put(pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
         return List.of(ConfigurationFiles.changed(Retention.Limits.DEFAULT, values));
     }
 

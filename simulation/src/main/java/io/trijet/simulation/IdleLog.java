@@ -64,7 +64,8 @@ final class IdleLog {
         boolean isByAge = RetentionPlan.isByAge(limits) && !RetentionPlan.areClocksMoved(plan);
         long maxBytes = isByAge ? plan.segmentBytes() : Math.max(plan.segmentBytes(), limits.maxBytes());
         var world = cluster.world();
-        long deadline = world.nanos() + DELETION_NANOS + (isByAge ? limits.keep().toNanos() : 0);
+        long deadline =
+                world.nanos() + DELETION_NANOS + (isByAge ? limits.keep().toNanos() : 0);
         while (!longerThan(maxBytes).isEmpty()) {
             if (world.nanos() >= deadline)
                 throw new Demands.Unmet("an idle log is deleted in time", longerThan(maxBytes) + " with " + limits);

@@ -108,7 +108,8 @@ record RunPlan(
         var keeping = world.random("keeping");
         // A second cluster meets the first one in the archive.
         boolean needsArchive = choice.with().contains(Fault.SECOND_CLUSTER);
-        boolean isShort = keeping.nextInt(3) > 0 || needsArchive || choice.with().stream().anyMatch(Fault::variesRetention);
+        boolean isShort =
+                keeping.nextInt(3) > 0 || needsArchive || choice.with().stream().anyMatch(Fault::variesRetention);
         var faults = faults(world, chosen, flush, isShort, choice);
         boolean isSmall = usualNodes < 5 && !faults.contains(Fault.CHANGE_VOTERS);
         int nodes = choice.nodes().orElseGet(() -> isSmall ? usualNodes : largerCluster(world));

@@ -22,6 +22,7 @@ import io.trijet.shard.index.MessageKeys;
 import io.trijet.shard.leader.LeaderShare;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.log.Checkpointer;
+import io.trijet.shard.log.DeletionCount;
 import io.trijet.shard.log.Housekeeping;
 import io.trijet.shard.log.Indexer;
 import io.trijet.shard.log.MessageSizes;
@@ -290,6 +291,13 @@ final class ShardAssembly {
                         stored.keeper(),
                         services.storage().sizes(),
                         retention::isKeptLongerByCatalog));
+        var deletions = new DeletionCount(
+                context,
+                cluster.retention(),
+                stored.log(),
+                stored.indexes().queues(),
+                services.state().catalog());
+        cluster.retention().forecasts().register(context.name(), deletions);
         housekeeping.estimateReclaimable(reclaimable::bytesBelow);
         housekeeping.beforeLogBegins(retention::logBegins);
         housekeeping.everySecond(retention::everySecond);

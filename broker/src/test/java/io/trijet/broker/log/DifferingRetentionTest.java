@@ -7,12 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.Retention;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -154,6 +160,32 @@ final class DifferingRetentionTest {
         world.node(2).isOld = false;
         restart(world, 2, keeping(SHORT));
         assertThat(deletedAfter(world, 60)).isEqualTo(ALL_SEALED);
+    }
+
+    @Test
+    void the_forecast_counts_exactly_the_messages_that_a_shorter_retention_deletes() {
+        var world = ConsumerWorld.configured(ReplicationMode.SINGLE, 1, keeping(LONG));
+        world.createTopic("kept", 1, "+reserve.time=48");
+        world.send("kept", 0, "stays");
+        fill(world);
+        restart(world, 0, keeping(LONG));
+        world.world.runFor(10 * SECOND);
+        var retention = world.node(0).broker().retention();
+        var change = new SettingsChange(new TreeMap<>(Map.of("retention", "5")), List.of());
+        var counted = new ArrayList<Long>();
+
+        retention
+                .forecasts()
+                .of(ConsumerWorld.GROUP)
+                .orElseThrow()
+                .count(retention.after(SettingScope.CLUSTER, change), counted::add);
+        assertThat(deletedAfter(world, 30)).isZero();
+        set(world, "retention=5");
+        assertThat(deletedAfter(world, 60)).isEqualTo(ALL_SEALED);
+
+        var first = ConsumerWorld.pull("g", "T", 0, 39, 4, 0, "*", 0);
+        var answer = world.ask(world.leader(), world.connect(), RequestCode.PULL_MESSAGE, first);
+        assertThat(counted).containsExactly(ConsumerWorld.number(answer, "minOffset"));
     }
 
     @Test

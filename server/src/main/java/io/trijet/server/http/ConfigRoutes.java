@@ -40,6 +40,14 @@ final class ConfigRoutes {
     void routes(HttpRouting.Builder routing) {
         ControlApi.get(routing, "/v1/config", (_, response) -> send(response, page()));
         routing.post("/v1/config", this::change);
+        routing.post("/v1/config/preview", this::preview);
+    }
+
+    private void preview(ServerRequest request, ServerResponse response) {
+        var body = ControlChanges.body(access, request);
+        ControlChanges.requireKnown(body, "scope", "set", "remove");
+        var scope = body.path("scope").asString(SettingScope.CLUSTER.toString());
+        send(response, SettingsPreview.of(node, scope, change(body)));
     }
 
     private NodeSettings page() {

@@ -20,6 +20,8 @@ import io.trijet.server.login.Person;
 import io.trijet.server.metrics.StoredTimes.Place;
 import io.trijet.server.real.BlockedLoopDetector;
 import io.trijet.shard.config.NodeList;
+import io.trijet.shard.retention.DeletionForecasts;
+import io.trijet.shard.retention.RetentionAgreement;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptAnswer;
 import io.trijet.storage.kept.KeptAsk;
@@ -116,6 +118,11 @@ public final class NodeQueries implements HttpAccess.Users {
 
     TransferOutcome transfer(String shard, NodeId to) {
         return required(LONG, answer -> known().transfer(shard, to, answer));
+    }
+
+    /// How many messages of a shard that retention would delete; empty if they were not counted in time.
+    Optional<Long> deletedBy(DeletionForecasts.Forecast forecast, RetentionAgreement after) {
+        return NodeQueries.<Long>ask(LONG, answer -> forecast.count(after, answer::accept));
     }
 
     UpgradeOutcome finishUpgrade() {

@@ -3,6 +3,8 @@ package io.trijet.shard.retention;
 
 import io.trijet.environment.Clock;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.name.SettingScope;
 import io.trijet.shard.config.LiveSettings;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.retention.RetentionAgreement.NodeValues;
@@ -13,12 +15,12 @@ import io.trijet.storage.Retention;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The retention of the cluster as this node knows it. Whatever deletes messages asks here, and never this node's own
 /// settings. One for each node; any thread may ask, and the first shard's lane updates it.
@@ -35,10 +37,11 @@ public final class ClusterRetention {
     private final FileSettings own;
     private final NodeReports reports;
     private final ClusterDisks disks;
+    private final DeletionForecasts forecasts = new DeletionForecasts();
     /// The values of `table` that were parsed, because parsing one reads a whole configuration.
-    private final Map<Map.Entry<ComparedSetting, String>, Optional<Long>> parsed = new HashMap<>();
+    private final Map<Map.Entry<ComparedSetting, String>, Optional<Long>> parsed = new ConcurrentHashMap<>();
 
-    private SettingsTable table;
+    private volatile SettingsTable table;
     private volatile RetentionAgreement agreement;
 
     public ClusterRetention(NodeConfig config, Clock clock, SharedCatalog catalog) {
@@ -63,6 +66,18 @@ public final class ClusterRetention {
 
     public ClusterDisks disks() {
         return disks;
+    }
+
+    public DeletionForecasts forecasts() {
+        return forecasts;
+    }
+
+    /// The agreement as it would be after this change. Throws `IllegalArgumentException` for a wrong key or value.
+    public RetentionAgreement after(SettingScope scope, SettingsChange change) {
+        var reader = config.live().reader();
+        var removed = change.removed().stream().map(reader::key).toList();
+        return agreementWith(table.after(
+                new StateChange.SettingsChanged(0, scope.toString(), reader.checked(change.set()), removed)));
     }
 
     /// What an operator should correct, each with what to do.

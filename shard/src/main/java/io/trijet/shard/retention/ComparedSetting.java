@@ -81,7 +81,7 @@ public enum ComparedSetting {
 
     /// Whether the cluster acts on the largest value. Otherwise each leader uses its own, and a difference is only
     /// reported.
-    boolean isLargestUsed() {
+    public boolean isLargestUsed() {
         return this != TRANSACTION_CHECK_MAX;
     }
 

@@ -56,7 +56,7 @@ public final class SettingsTable {
         return new LiveSettings.Changes(of(SettingScope.CLUSTER), of(SettingScope.ofNode(node.name())));
     }
 
-    SettingsTable after(StateChange.SettingsChanged change) {
+    public SettingsTable after(StateChange.SettingsChanged change) {
         var changed = values.of(change.scope());
         for (var key : change.removed()) changed = changed.without(key);
         for (var each : change.set().entrySet()) changed = changed.with(each.getKey(), each.getValue());

@@ -11,7 +11,8 @@ public record Allowance(long segmentBytes, List<Period> periods, long keptBytes)
     /// Or more: the plan counts in KiB.
     private static final long ALL = Long.MAX_VALUE >> 10 << 10;
 
-    /// During this time, what was more than `maxBytes` before the log's end or full for longer than `keepNanos` was due.
+    /// During this time, what was more than `maxBytes` before the log's end or full for longer than `keepNanos` was
+    /// due.
     public record Period(long fromNanos, long untilNanos, long maxBytes, long keepNanos) {
         public Period until(long nanos) {
             return new Period(fromNanos, nanos, maxBytes, keepNanos);

@@ -22,11 +22,13 @@ final class RetentionKeepsItsLimits implements Check {
             for (var logged : replica.loggedStarts()) checkLogged(evidence, replica, logged, violated);
         }
         // The final logs have only the last few of these records.
-        evidence.growth().starts().forEach((broker, starts) -> starts.forEach((start, nanos) -> {
-            if (!wasDue(evidence, broker, start, evidence.growth().endBy(broker, nanos), nanos))
-                violated.accept("start " + start + " of " + broker + ", seen at " + nanos + " ns, does not follow from "
-                        + evidence.allowance());
-        }));
+        evidence.growth()
+                .starts()
+                .forEach((broker, starts) -> starts.forEach((start, nanos) -> {
+                    if (!wasDue(evidence, broker, start, evidence.growth().endBy(broker, nanos), nanos))
+                        violated.accept("start " + start + " of " + broker + ", seen at " + nanos
+                                + " ns, does not follow from " + evidence.allowance());
+                }));
     }
 
     private static void checkLogged(

@@ -38,33 +38,40 @@ public final class SettingsCommand {
             description = {
                 "Sets keys for all nodes, or for one, at once and until they are unset. The value of a node counts more"
                         + " than",
-                "that of the cluster, and that more than the node's file. 'config show' tells which keys may change."
+                "that of the cluster, and that more than the node's file. 'config show' tells which keys may change.",
+                "A shorter retention says how many messages it deletes, and asks on a terminal."
             })
     int set(
             @Mixin NodesContext context,
             @Option(names = "--node", paramLabel = NODE, description = OF_NODE) Optional<String> node,
             @Parameters(paramLabel = "KEY=VALUE", arity = "1..*", description = "for example retention=48h")
-                    Map<String, String> values)
+                    Map<String, String> values,
+            @Mixin Confirmation confirmation)
             throws Failure, InterruptedException {
-        return change(context, new Changed(scope(node), values, List.of()));
+        return change(context, confirmation, new Changed(scope(node), values, List.of()));
     }
 
     @Command(description = "Lets keys have again what the cluster, the node's file or the default says.")
     int unset(
             @Mixin NodesContext context,
             @Option(names = "--node", paramLabel = NODE, description = OF_NODE) Optional<String> node,
-            @Parameters(paramLabel = "KEY", arity = "1..*", description = "for example retention") List<String> keys)
+            @Parameters(paramLabel = "KEY", arity = "1..*", description = "for example retention") List<String> keys,
+            @Mixin Confirmation confirmation)
             throws Failure, InterruptedException {
-        return change(context, new Changed(scope(node), Map.of(), keys));
+        return change(context, confirmation, new Changed(scope(node), Map.of(), keys));
     }
 
     private static String scope(Optional<String> node) {
         return node.map(SettingScope::ofNode).orElse(SettingScope.CLUSTER).toString();
     }
 
-    private static int change(NodesContext context, Changed change) throws Failure, InterruptedException {
+    private static int change(NodesContext context, Confirmation confirmation, Changed change)
+            throws Failure, InterruptedException {
+        var request = Map.of("scope", change.scope, "set", change.set, "remove", change.unset);
+        var keys = change.unset.isEmpty() ? change.set.keySet() : change.unset;
+        confirmation.ask(SettingsWarnings.of(context.nodes(), request, keys), context.output::tell);
         try (var api = any(context.nodes())) {
-            api.post("/v1/config", Map.of("scope", change.scope, "set", change.set, "remove", change.unset), PATIENCE);
+            api.post("/v1/config", request, PATIENCE);
         }
         var what = change.unset.isEmpty()
                 ? change.set.entrySet().stream()

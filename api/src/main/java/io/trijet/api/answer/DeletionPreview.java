@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.api.answer;
+
+import java.util.List;
+
+/// What a change of settings would delete: the answer of `POST /v1/config/preview`.
+///
+/// `shortened` are the cluster's values that would become smaller. `brokerNames` are all of the cluster, and `counts`
+/// has those of which this node keeps a replica; it is empty if nothing is shortened.
+public record DeletionPreview(List<Shortened> shortened, List<String> brokerNames, List<Count> counts) {
+    public DeletionPreview {
+        shortened = List.copyOf(shortened);
+        brokerNames = List.copyOf(brokerNames);
+        counts = List.copyOf(counts);
+    }
+
+    public record Shortened(String key, String from, String to) {}
+
+    /// So many messages would be deleted at once that the present settings keep.
+    public record Count(String brokerName, long messages) {}
+}

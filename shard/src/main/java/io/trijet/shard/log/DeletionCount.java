@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.log;
+
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.retention.ClusterRetention;
+import io.trijet.shard.retention.ComparedSetting;
+import io.trijet.shard.retention.DeletionForecasts;
+import io.trijet.shard.retention.RetentionAgreement;
+import io.trijet.shard.state.Catalog;
+import io.trijet.storage.CommitLog;
+import io.trijet.storage.Retention;
+import io.trijet.storage.index.ConsumeQueues;
+import io.trijet.storage.index.QueueKey;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Counts the messages of a shard that a shorter retention would delete now, and the present one keeps. Topics that
+/// are kept longer than the log lose none. Works on the shard's lane, a few queues at a time.
+public final class DeletionCount implements DeletionForecasts.Forecast {
+    private static final Logger logger = LoggerFactory.getLogger(DeletionCount.class);
+    private static final int QUEUES_PER_STEP = 16;
+
+    private final ShardContext context;
+    private final ClusterRetention cluster;
+    private final CommitLog log;
+    private final ConsumeQueues queues;
+    private final Supplier<? extends Catalog> catalog;
+
+    /// Messages in records `[from, to)` are counted, unless their topic's own time is above `logMillis`.
+    private record Question(long from, long to, long logMillis, LongConsumer answer) {}
+
+    public DeletionCount(
+            ShardContext context,
+            ClusterRetention cluster,
+            CommitLog log,
+            ConsumeQueues queues,
+            Supplier<? extends Catalog> catalog) {
+        this.context = context;
+        this.cluster = cluster;
+        this.log = log;
+        this.queues = queues;
+        this.catalog = catalog;
+    }
+
+    @Override
+    public void count(RetentionAgreement after, LongConsumer messages) {
+        context.lane().post(() -> {
+            var now = cluster.limits();
+            var question = new Question(
+                    startBy(now), startBy(after.limits(now)), after.smallestKnown(ComparedSetting.RETENTION), messages);
+            if (question.to <= question.from) messages.accept(0);
+            else step(question, queues.ranges().keySet().iterator(), 0);
+        });
+    }
+
+    private long startBy(Retention.Limits limits) {
+        return Retention.deleteBelow(limits, log.segments(), false, Long.MAX_VALUE);
+    }
+
+    /// Without an answer the caller reports that the number is unknown.
+    private void step(Question question, Iterator<QueueKey> left, long before) {
+        if (!log.isOpen()) return;
+        try {
+            long count = before;
+            for (int i = 0; i < QUEUES_PER_STEP && left.hasNext(); i++) count += count(question, left.next());
+            long counted = count;
+            if (left.hasNext()) context.lane().yieldThen(() -> step(question, left, counted));
+            else question.answer.accept(counted);
+        } catch (IOException e) {
+            logger.warn("messages cannot be counted why={} broker={}", e.getMessage(), context.name());
+        }
+    }
+
+    private long count(Question question, QueueKey queue) throws IOException {
+        var topic = catalog.get().topic(queue.topic());
+        if (topic == null || TopicRetention.ownMillis(topic) > question.logMillis) return 0;
+        return offsetAt(queue, question.to) - offsetAt(queue, question.from);
+    }
+
+    /// The first offset that is served from the log and lies at or above `position`.
+    private long offsetAt(QueueKey queue, long position) throws IOException {
+        long low = Math.max(queues.minOffset(queue), queues.firstInLog(queue));
+        long high = queues.maxOffset(queue);
+        while (low < high) {
+            long middle = low + (high - low) / 2;
+            if (queues.get(queue, middle)
+                    .filter(entry -> entry.record() >= position)
+                    .isPresent()) high = middle;
+            else low = middle + 1;
+        }
+        return low;
+    }
+}

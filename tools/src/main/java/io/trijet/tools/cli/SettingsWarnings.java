@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.api.answer.DeletionPreview;
+import io.trijet.tools.exit.Failure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Says what a change of settings deletes, before it is made.
+final class SettingsWarnings {
+    private static final Duration PATIENCE = Duration.ofSeconds(35);
+    private static final String ARCHIVE_GRACE = "archive-grace";
+    /// The keys that delete, also by RocketMQ's name.
+    private static final Set<String> DELETING =
+            Set.of("retention", "retention-size", "filereservedtime", ARCHIVE_GRACE);
+
+    private SettingsWarnings() {}
+
+    /// Asks nodes until every broker name is counted. `request` is the body of the change, which has these `keys`.
+    static List<String> of(Nodes nodes, Map<String, ?> request, Collection<String> keys)
+            throws Failure, InterruptedException {
+        if (keys.stream().noneMatch(key -> DELETING.contains(key.toLowerCase(Locale.ROOT)))) return List.of();
+        var previews = new ArrayList<DeletionPreview>();
+        for (var node : nodes.all(nodes.lab())) {
+            try (var api = new HttpApi(node.http())) {
+                previews.add(api.post("/v1/config/preview", request, DeletionPreview.class, PATIENCE));
+            } catch (Failure _) {
+                // The node is down or of an older version. If the request is wrong, the change itself says so.
+                continue;
+            }
+            if (previews.getFirst().shortened().isEmpty() || uncounted(previews).isEmpty()) break;
+        }
+        return of(previews);
+    }
+
+    static List<String> of(List<DeletionPreview> previews) {
+        if (previews.isEmpty()) return List.of("no node could say whether this deletes messages, or how many");
+        var warnings = new ArrayList<String>();
+        var ofLog = new ArrayList<String>();
+        for (var each : previews.getFirst().shortened()) {
+            var change = each.key() + " goes from " + each.from() + " to " + each.to();
+            if (each.key().equals(ARCHIVE_GRACE))
+                warnings.add(change + ": archived objects that older backups need are deleted sooner");
+            else ofLog.add(change);
+        }
+        if (!ofLog.isEmpty()) warnings.add(String.join(" and ", ofLog) + ": " + deleted(previews));
+        return warnings;
+    }
+
+    private static String deleted(List<DeletionPreview> previews) {
+        long count =
+                counts(previews).values().stream().mapToLong(Long::longValue).sum();
+        var text = String.format(
+                Locale.ROOT, "%,d %s deleted now, for good", count, count == 1 ? "message is" : "messages are");
+        var uncounted = uncounted(previews);
+        return uncounted.isEmpty() ? text : text + ", and an unknown number on " + String.join(", ", uncounted);
+    }
+
+    /// Of replicas that differ, the one that loses the most.
+    private static Map<String, Long> counts(List<DeletionPreview> previews) {
+        return previews.stream()
+                .flatMap(preview -> preview.counts().stream())
+                .collect(Collectors.toMap(
+                        DeletionPreview.Count::brokerName, DeletionPreview.Count::messages, Math::max, TreeMap::new));
+    }
+
+    private static List<String> uncounted(List<DeletionPreview> previews) {
+        var counted = counts(previews).keySet();
+        return previews.getFirst().brokerNames().stream()
+                .filter(name -> !counted.contains(name))
+                .toList();
+    }
+}
