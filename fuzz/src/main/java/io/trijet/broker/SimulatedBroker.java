@@ -37,7 +37,7 @@ public final class SimulatedBroker {
     public static final Address CLIENT = new Address("10.0.1.1", 40_000);
 
     private static final StorageConfig SMALL =
-            new StorageConfig(64 << 10, 32 << 10, 4096, 4096, Duration.ofMillis(100), false);
+            new StorageConfig(128 << 10, 64 << 10, 4096, 4096, Duration.ofMillis(100), false);
     private static final Duration STEP = Duration.ofMillis(100);
 
     private final World world = new World(1);

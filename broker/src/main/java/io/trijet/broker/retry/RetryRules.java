@@ -37,10 +37,10 @@ final class RetryRules {
         int level = DelayRules.retryLevel(delayLevel, message.reconsumeTimes());
         return given.edit()
                 .set(PropertyNames.DELAY_LEVEL, Integer.toString(level))
-                .set(
+                .setFromClient(
                         PropertyNames.RETRY_TOPIC,
                         given.get(PropertyNames.RETRY_TOPIC).orElse(message.topic()))
-                .set(
+                .setFromClient(
                         PropertyNames.ORIGIN_MESSAGE_ID,
                         given.get(PropertyNames.ORIGIN_MESSAGE_ID).orElseGet(message::offsetMessageId))
                 .build();

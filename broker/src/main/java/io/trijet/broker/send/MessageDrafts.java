@@ -68,9 +68,9 @@ final class MessageDrafts {
                 .ifPresent(schedule -> editor.set(PropertyNames.DELAY_LEVEL, Integer.toString(schedule.level())));
         if (Names.isDeadLetterTopic(accept.topic().name())) {
             given.get(PropertyNames.RETRY_TOPIC)
-                    .ifPresent(topic -> editor.set(PropertyNames.DEAD_LETTER_ORIGIN_TOPIC, topic));
+                    .ifPresent(topic -> editor.setFromClient(PropertyNames.DEAD_LETTER_ORIGIN_TOPIC, topic));
             given.get(PropertyNames.ORIGIN_MESSAGE_ID)
-                    .ifPresent(id -> editor.set(PropertyNames.DEAD_LETTER_ORIGIN_MESSAGE_ID, id));
+                    .ifPresent(id -> editor.setFromClient(PropertyNames.DEAD_LETTER_ORIGIN_MESSAGE_ID, id));
         }
         return editor.build();
     }

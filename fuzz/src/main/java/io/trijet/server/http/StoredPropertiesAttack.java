@@ -12,6 +12,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageId;
+import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.name.Names;
 import io.trijet.server.grpc.GrpcRequests;
@@ -27,22 +28,25 @@ import java.util.stream.Stream;
 /// ordinary message beside the hostile one must still be delivered.
 ///
 /// ```
-/// input:  system flag (1) | properties, as a remoting producer sends them
+/// input:  system flag (1) | room (1) | properties, as a remoting producer sends them
 /// ```
+///
+/// Unless `room` is 0, the properties are padded until only so many bytes are left for those that the broker adds.
 public final class StoredPropertiesAttack implements FuzzTarget {
     private static final String TOPIC = GrpcRequests.TOPIC.getName();
     private static final String SQL = "n > 1 OR TAGS IN ('a') OR KEYS CONTAINS 'k' OR good = 'yes'";
     private static final String GOOD = "good\1yes\2";
+    private static final int HEAD_BYTES = 2;
     private static final int PULL_HAS_SUBSCRIPTION = 4;
     /// The first check of a transaction comes within this time.
     private static final int WAIT_SECONDS = 8;
 
     @Override
     public void attack(byte[] input) {
-        if (input.length == 0) return;
+        if (input.length < HEAD_BYTES) return;
         var broker = new SimulatedBroker();
         if (send(broker, 0, GOOD).isEmpty()) throw new AssertionError("the ordinary message is rejected");
-        var sent = send(broker, input[0], new String(input, 1, input.length - 1, StandardCharsets.UTF_8));
+        var sent = send(broker, input[0], properties(input));
         if (sent.isEmpty()) return;
         var client = new SimulatedGrpcClient(broker);
         long position = MessageId.parse(field(sent.get(), "msgId")).physicalOffset();
@@ -58,6 +62,12 @@ public final class StoredPropertiesAttack implements FuzzTarget {
         for (int level : new int[] {1, -1}) sendBack(broker, position, level);
         broker.restart();
         broker.pass(Duration.ofSeconds(2));
+    }
+
+    private static String properties(byte[] input) {
+        var given = new String(input, HEAD_BYTES, input.length - HEAD_BYTES, StandardCharsets.UTF_8);
+        int padding = MessageProperties.MAX_BYTES - Byte.toUnsignedInt(input[1]) - input.length - 1;
+        return input[1] == 0 || padding < 1 ? given : "p\1" + "x".repeat(padding) + "\2" + given;
     }
 
     private static String field(Frame answer, String name) {
@@ -156,6 +166,7 @@ public final class StoredPropertiesAttack implements FuzzTarget {
     }
 
     private static byte[] seed(int sysFlag, String properties) {
-        return ((char) sysFlag + properties.replace('=', '\1').replace(';', '\2')).getBytes(StandardCharsets.UTF_8);
+        return ((char) sysFlag + "\0" + properties.replace('=', '\1').replace(';', '\2'))
+                .getBytes(StandardCharsets.UTF_8);
     }
 }

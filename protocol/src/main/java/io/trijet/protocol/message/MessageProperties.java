@@ -196,10 +196,16 @@ public final class MessageProperties {
         }
 
         public Editor set(String name, String value) {
+            return setFromClient(name, checked(value));
+        }
+
+        /// Sets a value that a client chose, such as that of another property, without throwing. A \1 in it is kept,
+        /// since only the first of a pair separates; a \2 would begin another pair, and is replaced.
+        public Editor setFromClient(String name, String value) {
             remove(name);
-            write(name);
+            added.writeBytes(checked(name).getBytes(StandardCharsets.UTF_8));
             added.write(AFTER_NAME);
-            write(value);
+            added.writeBytes(value.replace((char) AFTER_VALUE, '?').getBytes(StandardCharsets.UTF_8));
             added.write(AFTER_VALUE);
             return this;
         }
@@ -233,11 +239,11 @@ public final class MessageProperties {
             return true;
         }
 
-        private void write(String text) {
+        private static String checked(String text) {
             if (text.indexOf(AFTER_NAME) >= 0 || text.indexOf(AFTER_VALUE) >= 0)
                 throw new IllegalArgumentException(
                         "a property must not contain \\u0001 or \\u0002, as does '" + text + "'");
-            added.writeBytes(text.getBytes(StandardCharsets.UTF_8));
+            return text;
         }
     }
 }

@@ -70,6 +70,16 @@ final class MessagePropertiesTest {
     }
 
     @Test
+    void a_value_from_a_client_cannot_add_a_property() {
+        var properties = MessageProperties.NONE
+                .edit()
+                .setFromClient("a", "b\1c\2DELAY\1" + "3")
+                .build();
+        assertThat(properties.get("a")).contains("b\1c?DELAY\1" + "3");
+        assertThat(properties.contains("DELAY")).isFalse();
+    }
+
+    @Test
     void separators_in_names_or_values_are_refused() {
         assertThatThrownBy(() -> KEYS_AND_TAGS.with("a", "b\u0001c")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> KEYS_AND_TAGS.with("a\u0002", "b")).isInstanceOf(IllegalArgumentException.class);

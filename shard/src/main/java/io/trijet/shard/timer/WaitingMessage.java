@@ -88,7 +88,7 @@ public final class WaitingMessage {
         var properties = MessageProperties.NONE
                 .edit()
                 .set(PropertyNames.TIMER_DUE_MILLIS, due)
-                .set(PropertyNames.TIMER_RECALLED_KEY, key)
+                .setFromClient(PropertyNames.TIMER_RECALLED_KEY, key)
                 .build();
         var nothing = MemorySegment.ofArray(new byte[0]);
         return successor(waiting, position, waiting.topic(), waiting.queueId(), properties, nothing);

@@ -35,7 +35,7 @@ public final class HalfMessages {
                 .set(PropertyNames.REAL_QUEUE_ID, Integer.toString(message.queueId()));
         message.properties()
                 .get(PropertyNames.UNIQUE_KEY)
-                .ifPresent(id -> properties.set(PropertyNames.TRANSACTION_ID, id));
+                .ifPresent(id -> properties.setFromClient(PropertyNames.TRANSACTION_ID, id));
         return copy(message, Names.HALF_TOPIC, 0, MessageSysFlag.TRANSACTION_NONE, 0, properties.build());
     }
 
