@@ -2,9 +2,9 @@
 package io.trijet.broker.route;
 
 import io.trijet.protocol.Permission;
+import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.QueueCounts;
-import io.trijet.protocol.body.QueueSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

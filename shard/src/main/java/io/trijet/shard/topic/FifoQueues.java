@@ -2,8 +2,8 @@
 package io.trijet.shard.topic;
 
 import io.trijet.protocol.Permission;
+import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.body.QueueCounts;
-import io.trijet.protocol.body.QueueSet;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.config.AddedShard.Stage;

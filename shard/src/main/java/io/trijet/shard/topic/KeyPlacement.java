@@ -2,9 +2,9 @@
 package io.trijet.shard.topic;
 
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.QueueSet;
+import io.trijet.protocol.QueueSet.Slot;
 import io.trijet.protocol.body.QueueCounts;
-import io.trijet.protocol.body.QueueSet;
-import io.trijet.protocol.body.QueueSet.Slot;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;

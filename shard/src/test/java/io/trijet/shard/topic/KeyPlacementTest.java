@@ -3,8 +3,8 @@ package io.trijet.shard.topic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.protocol.body.QueueSet;
-import io.trijet.protocol.body.QueueSet.Slot;
+import io.trijet.protocol.QueueSet;
+import io.trijet.protocol.QueueSet.Slot;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

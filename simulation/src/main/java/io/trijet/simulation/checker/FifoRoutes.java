@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation.checker;
 
-import io.trijet.protocol.body.QueueSet;
+import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.shard.topic.KeyPlacement;
 import java.util.ArrayList;

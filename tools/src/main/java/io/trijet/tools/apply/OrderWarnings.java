@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
+import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.body.QueueCounts;
-import io.trijet.protocol.body.QueueSet;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.TopicAdmin;

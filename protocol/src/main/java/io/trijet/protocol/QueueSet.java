@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.protocol.body;
+package io.trijet.protocol;
 
-import io.trijet.protocol.Permission;
+import io.trijet.protocol.body.QueueCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
