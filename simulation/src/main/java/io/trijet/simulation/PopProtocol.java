@@ -41,22 +41,23 @@ final class PopProtocol {
     }
 
     /// From any queue of the topic on the broker.
-    static SimulatedClient.Ask pop(String group, String broker, int messages, long invisibleMillis, long pollMillis) {
-        var fields = SimulatedConsumer.queueFields(group, new QueueId(broker, SimulatedLoad.TOPIC, -1))
+    static SimulatedClient.Ask pop(PopGroup group, String broker, int messages, long invisibleMillis, long pollMillis) {
+        var fields = SimulatedConsumer.queueFields(group.named(), new QueueId(broker, group.topic(), -1))
                 .add("maxMsgNums", messages)
                 .add("invisibleTime", invisibleMillis)
                 .add("pollTime", pollMillis)
                 .add("bornTime", 0)
-                .add("initMode", 0)
-                .build();
-        return ask(RequestCode.POP_MESSAGE, fields);
+                // Version 5 clients always ask to start at the end.
+                .add("initMode", group == PopGroup.RETURNING ? 1 : 0);
+        if (group == PopGroup.SELECTIVE) fields.add("expType", "SQL92").add("exp", PopGroup.FILTER);
+        return ask(RequestCode.POP_MESSAGE, fields.build());
     }
 
     static List<Popped> popped(String broker, Frame answer) {
         var stored = answer.body();
         List<Popped> all = new ArrayList<>();
         for (long at = 0; at < stored.byteSize(); at += MessageCodec.storedBytes(stored, at)) {
-            var queue = new QueueId(broker, SimulatedLoad.TOPIC, MessageCodec.queueId(stored, at));
+            var queue = new QueueId(broker, MessageCodec.topic(stored, at), MessageCodec.queueId(stored, at));
             int attempt = 1 + MessageCodec.reconsumeTimes(stored, at);
             var given = new ClientCall.Given(queue, MessageBodies.message(stored, at), attempt);
             all.add(new Popped(

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// A consumer that pops. It acknowledges most messages at once, alone or together, some late, some never, and of some
-/// it changes the invisible time. Once told to finish it acknowledges all that it gets. Some shards never acknowledge
+/// it changes the invisible time. Once told to finish it acknowledges all that it gets. Some groups never acknowledge
 /// anything (`PopGroup`).
 final class PoppingConsumer extends SimulatedApplication {
     private static final long LONGEST_MILLIS = 3_000;
@@ -28,7 +28,7 @@ final class PoppingConsumer extends SimulatedApplication {
     private long busyNanos;
 
     PoppingConsumer(SimulatedClient caller, PopGroup group, ClientHistory history) {
-        super(caller, SimulatedLoad.TOPIC, "popping consumer " + caller.self() + " " + group);
+        super(caller, group.topic(), "popping consumer " + caller.self() + " " + group);
         this.group = group;
         this.history = history;
     }
@@ -58,7 +58,7 @@ final class PoppingConsumer extends SimulatedApplication {
         long invisibleMillis = group.acknowledges() ? 1 + chance.nextLong(LONGEST_MILLIS) : PopGroup.FOR_GOOD_MILLIS;
         long pollMillis = chance.nextInt(3) == 0 ? chance.nextLong(500) : 0;
         int most = 1 + chance.nextInt(32);
-        var ask = PopProtocol.pop(group.named(), broker, most, invisibleMillis, pollMillis);
+        var ask = PopProtocol.pop(group, broker, most, invisibleMillis, pollMillis);
         long started = world.nanos();
         caller.ask(leader, ask, reply -> {
             List<Popped> messages =

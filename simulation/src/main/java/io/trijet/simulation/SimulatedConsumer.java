@@ -74,7 +74,8 @@ final class SimulatedConsumer extends SimulatedApplication {
     private void beginAt(long told, SimulatedMember source, long started) {
         // A group without a committed offset may be sent to the queue's oldest message, past deleted ones.
         if (told > nextOffset)
-            history.add(new ClientCall.Moved(since(started), name(), source.id().name(), group, queue, nextOffset, told));
+            history.add(
+                    new ClientCall.Moved(since(started), name(), source.id().name(), group, queue, nextOffset, told));
         nextOffset = told;
         lastTold = told;
         history.add(

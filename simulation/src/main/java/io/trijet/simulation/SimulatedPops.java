@@ -4,15 +4,20 @@ package io.trijet.simulation;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.name.Names;
+import io.trijet.replication.ReplicationMode;
 import io.trijet.simulation.checker.ClientHistory;
+import io.trijet.simulation.checker.FilteredPops;
 import io.trijet.simulation.checker.Guarantee;
 import io.trijet.simulation.checker.PoppedMessages;
+import io.trijet.simulation.checker.ReplicaContents;
 import io.trijet.simulation.checker.Violation;
 import io.trijet.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// All consumers of a run that pop: a third of the runs have some.
@@ -26,6 +31,8 @@ final class SimulatedPops {
     private final ClientHistory history;
     private final List<NodeId> machines;
     private final List<PoppingConsumer> consumers = new ArrayList<>();
+    private Optional<PopOperator> operator = Optional.empty();
+    private Optional<AbsentGroup> absent = Optional.empty();
 
     SimulatedPops(SimulatedCluster cluster, ClientHistory history) {
         this.cluster = cluster;
@@ -47,46 +54,85 @@ final class SimulatedPops {
                 : Stream.of(PopGroup.values()).map(PopGroup::config);
     }
 
-    /// Each machine has a consumer of each shard.
+    /// Each machine has a consumer of each group that is there all the time.
     void start() {
+        if (machines.isEmpty()) return;
         for (var machine : machines) {
             var caller = new SimulatedClient(cluster, machine);
-            for (var group : PopGroup.values()) consumers.add(new PoppingConsumer(caller, group, history));
+            for (var group : PopGroup.values())
+                if (group != PopGroup.RETURNING) consumers.add(new PoppingConsumer(caller, group, history));
         }
         consumers.forEach(PoppingConsumer::start);
+        // Only what elected leaders do is judged.
+        if (cluster.plan().mode() != ReplicationMode.RAFT) return;
+        operator = Optional.of(new PopOperator(consumers.getFirst().caller));
+        operator.ifPresent(PopOperator::start);
+        absent = Optional.of(new AbsentGroup(consumers.getLast().caller, history));
+        absent.ifPresent(AbsentGroup::start);
     }
 
     /// From now on all that comes is acknowledged.
     void finish() {
+        operator.ifPresent(PopOperator::stop);
+        absent.ifPresent(AbsentGroup::finish);
         consumers.forEach(PoppingConsumer::finish);
     }
 
     boolean areDone() {
-        return consumers.stream().allMatch(PoppingConsumer::isDone);
+        return consumers.stream().allMatch(PoppingConsumer::isDone)
+                && absent.map(AbsentGroup::isDone).orElse(true);
     }
 
-    List<PoppingConsumer> end() {
-        consumers.forEach(PoppingConsumer::stop);
-        return consumers;
+    List<SimulatedApplication> end() {
+        var all = new ArrayList<SimulatedApplication>(consumers);
+        operator.ifPresent(all::add);
+        absent.ifPresent(group -> all.add(group.consumer()));
+        all.forEach(SimulatedApplication::stop);
+        return all;
     }
 
-    /// Judges what each shard was given by what the stopped members have. `starts`: see `SimulatedLoad`.
+    /// Judges what each group was given by what the stopped members have. `starts`: see `SimulatedLoad`.
     void check(Guarantee promise, Map<String, Long> starts, Consumer<Violation> violated) {
         // As with progress: only an elected leader is sure to know what earlier ones answered.
         if (consumers.isEmpty() || !promise.progressIsKept()) return;
-        var member = cluster.members().getFirst();
-        var stored = LogDump.of(member, SimulatedLoad.TOPIC, starts::get);
-        var faults = cluster.plan().faults();
-        // A leader may go by its own clock until it has heard from a majority.
-        boolean isTimeKnown = !faults.contains(Fault.CLOCK_JUMP) && !faults.contains(Fault.WRONG_CLOCK);
-        long slack = isTimeKnown ? APART_NANOS : UNKNOWN_NANOS;
+        Function<String, ReplicaContents> logs =
+                topic -> LogDump.of(cluster.members().getFirst(), topic, starts::get);
+        Consumer<String> report = what -> violated.accept(new Violation("popped messages", what));
+        var stored = logs.apply(SimulatedLoad.TOPIC);
         for (var group : PopGroup.values()) {
-            var dead = LogDump.of(member, Names.DEAD_LETTER_PREFIX + group.named(), starts::get);
-            var popped = new PoppedMessages(history, group.named(), group.attempts(), slack);
-            Consumer<String> report = what -> violated.accept(new Violation("popped messages", what));
-            popped.checkGiven(report);
-            cluster.situations().met(Situation.POPPED_MESSAGE_DEAD, popped.checkDead(dead, report));
-            if (isTimeKnown && group.acknowledges()) popped.checkDone(stored, dead, report);
+            if (group == PopGroup.SELECTIVE) checkFiltered(stored, report);
+            else check(group, stored, logs, report);
         }
+    }
+
+    /// A leader may go by its own clock until it has heard from a majority.
+    private boolean isTimeKnown() {
+        var faults = cluster.plan().faults();
+        return !faults.contains(Fault.CLOCK_JUMP) && !faults.contains(Fault.WRONG_CLOCK);
+    }
+
+    private void checkFiltered(ReplicaContents stored, Consumer<String> report) {
+        var filtered = new FilteredPops(history, PopGroup.SELECTIVE.named(), PopGroup::isSelected);
+        filtered.checkGiven(report);
+        // After a reset the group may wait for an archive that is still down.
+        if (isTimeKnown() && cluster.theArchive().isEmpty())
+            filtered.checkDone(stored, operator.orElseThrow().resetNanos(), report);
+    }
+
+    private void check(
+            PopGroup group, ReplicaContents stored, Function<String, ReplicaContents> logs, Consumer<String> report) {
+        var dead = logs.apply(Names.deadLetterTopic(group.named()));
+        var popped = new PoppedMessages(
+                history, group.named(), group.attempts(), isTimeKnown() ? APART_NANOS : UNKNOWN_NANOS);
+        popped.checkGiven(report);
+        cluster.situations().met(Situation.POPPED_MESSAGE_DEAD, popped.checkDead(dead, report));
+        if (group != PopGroup.IMPATIENT && popped.redrivenCount() > 0)
+            report.accept(group.named() + " was given dead letters of another group");
+        if (!isTimeKnown() || !group.acknowledges()) return;
+        if (group == PopGroup.RETURNING)
+            popped.checkDone(logs.apply(group.topic()), absent.orElseThrow()::isOwed, dead, report);
+        else popped.checkDone(stored, dead, report);
+        if (group == PopGroup.IMPATIENT)
+            popped.checkRedriven(logs.apply(Names.retryTopic(group.named())), group.topic(), dead, report);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation.checker;
 
+import io.trijet.shard.state.RetryQueues;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Checks the messages that one group popped: each is with one consumer at a time,
 /// comes again until it is acknowledged or failed too often, and never after that.
@@ -23,6 +25,10 @@ public final class PoppedMessages {
         private final List<Gift> gifts = new ArrayList<>();
         private final List<ClientCall.Acknowledge> acknowledged = new ArrayList<>();
         private final List<ClientCall.Postpone> postponed = new ArrayList<>();
+
+        boolean mayBeAcknowledged() {
+            return acknowledged.stream().anyMatch(call -> call.outcome() != SendOutcome.FAIL);
+        }
 
         @Override
         public String toString() {
@@ -150,16 +156,51 @@ public final class PoppedMessages {
     /// Once the group has popped all that there was: whether it was given each stored message until it had
     /// acknowledged it, or until that was among the dead letters.
     public void checkDone(ReplicaContents stored, ReplicaContents dead, Consumer<String> violated) {
+        checkDone(stored, _ -> true, dead, violated);
+    }
+
+    /// The same for some of the queues.
+    public void checkDone(
+            ReplicaContents stored, Predicate<QueueId> isOwed, ReplicaContents dead, Consumer<String> violated) {
         Set<String> ids = ids(dead);
         stored.messages().forEach((queue, messages) -> {
+            if (!isOwed.test(queue)) return;
             for (var message : messages) {
                 var story = of(queue, message.queueOffset());
-                boolean isDone = story.acknowledged.stream().anyMatch(call -> call.outcome() != SendOutcome.FAIL);
-                if (!isDone && !ids.contains(message.id()))
+                if (!story.mayBeAcknowledged() && !ids.contains(message.id()))
                     violated.accept(
                             group + " was not given " + message + " of " + queue + " until it was done: " + story);
             }
         });
+    }
+
+    /// Once the group has popped all that there was: whether it was given each copy in its retry topic, as a message of
+    /// `topic`, until it had acknowledged it, or until that was among the dead letters once more.
+    public void checkRedriven(ReplicaContents copies, String topic, ReplicaContents dead, Consumer<String> violated) {
+        copies.messages().forEach((queue, messages) -> {
+            var alias = new QueueId(queue.broker(), topic, RetryQueues.FIRST_ALIAS + queue.queueId());
+            var letters = dead.messages().entrySet().stream()
+                    .filter(each -> each.getKey().broker().equals(queue.broker()))
+                    .flatMap(each -> each.getValue().stream())
+                    .toList();
+            for (var copy : messages) {
+                var story = of(alias, copy.queueOffset());
+                boolean isDeadAgain = story.gifts.size() + lost.size() >= attempts
+                        && letters.stream()
+                                .anyMatch(
+                                        letter -> letter.id().equals(copy.id()) && letter.position() > copy.position());
+                if (!story.mayBeAcknowledged() && !isDeadAgain)
+                    violated.accept(group + " was not given the redriven " + copy + " until it was done: " + story);
+            }
+        });
+    }
+
+    /// The number of redriven messages that the group was given.
+    public long redrivenCount() {
+        return stories.entrySet().stream()
+                .filter(each -> each.getKey().queue.queueId() >= RetryQueues.FIRST_ALIAS)
+                .filter(each -> !each.getValue().gifts.isEmpty())
+                .count();
     }
 
     private static Set<String> ids(ReplicaContents contents) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.simulation.checker.ClientCall.Span;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class PoppedMessagesTest {
@@ -123,5 +124,29 @@ final class PoppedMessagesTest {
         assertThat(violations()).isEmpty();
         popped(3 * INVISIBLE, 4);
         assertThat(violations()).singleElement().asString().contains("attempt 4 of 3");
+    }
+
+    @Test
+    void a_redriven_message_that_never_comes_is_noticed_although_its_dead_letter_is_there() {
+        dead.add(DEAD, MESSAGE);
+        var copies = new ReplicaContents("n0");
+        copies.add(new QueueId("broker-a", "%RETRY%g", 0), new ClientCall.Message(0, "m", 1, 100));
+        var found = new ArrayList<String>();
+        new PoppedMessages(history, "g", 3, 100).checkRedriven(copies, "orders", dead, found::add);
+        assertThat(found).singleElement().asString().contains("not given the redriven");
+    }
+
+    @Test
+    void a_filtering_group_is_owed_what_matches_again_after_a_reset_and_nothing_else() {
+        popped(0, 1);
+        var found = new ArrayList<String>();
+        var matching = new FilteredPops(history, "g", _ -> true);
+        matching.checkGiven(found::add);
+        matching.checkDone(stored, Map.of(), found::add);
+        assertThat(found).isEmpty();
+
+        matching.checkDone(stored, Map.of("broker-a", 50L), found::add);
+        new FilteredPops(history, "g", _ -> false).checkGiven(found::add);
+        assertThat(found).hasSize(2);
     }
 }

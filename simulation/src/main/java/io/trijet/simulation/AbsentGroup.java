@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.protocol.ResponseCode;
+import io.trijet.simulation.checker.ClientCall;
+import io.trijet.simulation.checker.ClientHistory;
+import io.trijet.simulation.checker.QueueId;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/// The story of `PopGroup.RETURNING`: it starts on a topic with one queue for each broker name, and goes away. The
+/// topic gets more queues, perhaps a broker name, and messages, of which retention deletes some. The group returns when
+/// the faults are over.
+final class AbsentGroup {
+    static final String TOPIC = "events";
+
+    private static final long AGAIN_NANOS = 200 * RunPlan.MILLI;
+
+    private final SimulatedClient caller;
+    private final SimulatedCluster cluster;
+    private final ClientHistory history;
+    private final SimulatedProducer producer;
+    private final PoppingConsumer consumer;
+    /// The broker names on which the group may skip no message; none until it has gone away.
+    private List<String> owed = List.of();
+
+    private boolean isFinishing;
+    private boolean isBack;
+
+    AbsentGroup(SimulatedClient caller, ClientHistory history) {
+        this.caller = caller;
+        this.history = history;
+        cluster = caller.cluster();
+        producer = new SimulatedProducer(caller, TOPIC, new ClientHistory());
+        consumer = new PoppingConsumer(caller, PopGroup.RETURNING, history);
+    }
+
+    void start() {
+        setQueues(1, () -> startOn(cluster.initialShards()));
+    }
+
+    private void setQueues(int count, Runnable then) {
+        var setup = new TopicSetup(caller, List.of(TOPIC), "", count, Stream.empty());
+        setup.start();
+        when(setup::isDone, then);
+    }
+
+    private void when(BooleanSupplier condition, Runnable then) {
+        if (condition.getAsBoolean()) then.run();
+        else cluster.world().after(AGAIN_NANOS, () -> when(condition, then));
+    }
+
+    /// One pop on each broker name, while the topic is empty.
+    private void startOn(List<String> brokers) {
+        if (isFinishing) return;
+        if (brokers.isEmpty()) {
+            goAway();
+            return;
+        }
+        Runnable again = () -> cluster.world().after(AGAIN_NANOS, () -> startOn(brokers));
+        var leader = cluster.leader(brokers.getFirst());
+        if (leader.isEmpty()) {
+            again.run();
+            return;
+        }
+        long started = cluster.world().nanos();
+        caller.ask(leader.get(), PopProtocol.pop(PopGroup.RETURNING, brokers.getFirst(), 1, 1, 0), reply -> {
+            // It may still be carried out when the topic has messages.
+            if (reply instanceof SimulatedClient.Reply.Lost) noteLost(started, leader.get(), brokers.getFirst());
+            boolean hasStarted = reply instanceof SimulatedClient.Reply.Answered(var frame)
+                    && frame.code() == ResponseCode.POLLING_TIMEOUT;
+            if (hasStarted) startOn(brokers.subList(1, brokers.size()));
+            else again.run();
+        });
+    }
+
+    private void noteLost(long startedNanos, SimulatedMember leader, String broker) {
+        history.add(new ClientCall.Pop(
+                new ClientCall.Span(startedNanos, cluster.world().nanos()),
+                caller.self().name(),
+                leader.id().name(),
+                PopGroup.RETURNING.named(),
+                broker,
+                RunPlan.MILLI,
+                false,
+                List.of()));
+    }
+
+    private void goAway() {
+        // A broker name that was added meanwhile may be older than the group.
+        boolean isAddedAlready = cluster.members().stream()
+                .flatMap(member -> member.broker().stream())
+                .anyMatch(broker -> !broker.nodeList().added().isEmpty());
+        setQueues(cluster.plan().queues(), () -> {
+            if (isFinishing) return;
+            owed = isAddedAlready ? cluster.initialShards() : cluster.shards();
+            producer.start();
+        });
+    }
+
+    /// The group returns once the last message is sent.
+    void finish() {
+        isFinishing = true;
+        producer.stop();
+        if (owed.isEmpty()) return;
+        // Where the loss of data is allowed, the topic itself may be lost.
+        setQueues(cluster.plan().queues(), () -> when(producer::isIdle, this::comeBack));
+    }
+
+    private void comeBack() {
+        isBack = true;
+        consumer.start();
+        consumer.finish();
+    }
+
+    boolean isDone() {
+        return owed.isEmpty() || (isBack && consumer.isDone());
+    }
+
+    PoppingConsumer consumer() {
+        return consumer;
+    }
+
+    boolean isOwed(QueueId queue) {
+        return owed.contains(queue.broker());
+    }
+}

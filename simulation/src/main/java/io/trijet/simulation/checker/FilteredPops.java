@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation.checker;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Checks a group that pops with a filter and whose offsets are reset: it gets only messages that match, and after the
+/// last reset it gets all of them again.
+public final class FilteredPops {
+    private record Place(QueueId queue, long queueOffset) {}
+
+    private final ClientHistory history;
+    private final String group;
+    private final Predicate<String> matches;
+
+    /// `matches` judges the id of a message.
+    public FilteredPops(ClientHistory history, String group, Predicate<String> matches) {
+        this.history = history;
+        this.group = group;
+        this.matches = matches;
+    }
+
+    public void checkGiven(Consumer<String> violated) {
+        history.of(ClientCall.Pop.class)
+                .filter(pop -> pop.group().equals(group))
+                .flatMap(pop -> pop.messages().stream())
+                .filter(given -> !matches.test(given.message().id()))
+                .forEach(given -> violated.accept(group + " was given " + given + ", which its filter excludes"));
+    }
+
+    /// Once the group has popped all that there was. `resetNanos`: by broker name, when the last reset to the oldest
+    /// message was requested.
+    public void checkDone(ReplicaContents stored, Map<String, Long> resetNanos, Consumer<String> violated) {
+        var lastNanos = new HashMap<Place, Long>();
+        history.of(ClientCall.Pop.class)
+                .filter(pop -> pop.group().equals(group))
+                .forEach(pop -> pop.messages()
+                        .forEach(given -> lastNanos.merge(
+                                new Place(given.queue(), given.message().queueOffset()),
+                                pop.span().endedNanos(),
+                                Math::max)));
+        stored.messages().forEach((queue, messages) -> {
+            long since = resetNanos.getOrDefault(queue.broker(), 0L);
+            for (var message : messages)
+                if (matches.test(message.id())
+                        && lastNanos.getOrDefault(new Place(queue, message.queueOffset()), -1L) < since)
+                    violated.accept(group + " was not given " + message + " of " + queue + " after " + since + " ns");
+        });
+    }
+}
