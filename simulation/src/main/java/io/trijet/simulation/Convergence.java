@@ -109,7 +109,7 @@ final class Convergence {
     }
 
     /// True once, from now on, the scrubber has found all bit rot and everything is repaired from other
-    /// members.
+    /// members. Kept files are also read from the disks, because a node cannot report what its scrubber misses.
     BooleanSupplier isScrubbed() {
         // One pass may have begun before the last bit flipped.
         Map<SimulatedMember, Map<String, Long>> wanted = new HashMap<>();
@@ -119,9 +119,19 @@ final class Convergence {
                     cluster.shards().stream()
                             .collect(Collectors.toMap(name -> name, name -> passes(member, name) + 2)));
         return () -> wanted.entrySet().stream()
-                .allMatch(of -> of.getValue().entrySet().stream()
-                        .allMatch(each -> isWhole(of.getKey(), each.getKey())
-                                && passes(of.getKey(), each.getKey()) >= each.getValue()));
+                        .allMatch(of -> of.getValue().entrySet().stream()
+                                .allMatch(each -> isWhole(of.getKey(), each.getKey())
+                                        && passes(of.getKey(), each.getKey()) >= each.getValue()))
+                && areKeptFilesSound();
+    }
+
+    private boolean areKeptFilesSound() {
+        for (int number = 0; number < cluster.shards().size(); number++) {
+            var files = new ArrayList<KeptFileBytes>();
+            for (var member : cluster.members()) files.addAll(KeptFileBytes.of(member, number));
+            if (!files.stream().allMatch(file -> file.isSound(files))) return false;
+        }
+        return true;
     }
 
     private static boolean isWhole(SimulatedMember member, String shard) {

@@ -2,14 +2,17 @@
 package io.trijet.simulation;
 
 import io.trijet.world.SimulatedDisk;
+import java.util.EnumMap;
+import java.util.Map;
 
 /// Damage to a log's bytes on the disk, under a stopped or a running node. At most one machine's disk is
-/// damaged, since the others hold the good copies.
+/// damaged, since the others hold the good copies. The same faults strike kept files (`DamagedKeptFiles`).
 final class DamagedLogs extends FaultSource {
     /// Longer than the maximum age of a durable mark on the disk.
     private static final long MARK_NANOS = 500 * RunPlan.MILLI;
 
     private final MachineFailures machines;
+    private final Map<Situation, DamagedKeptFiles> kept = new EnumMap<>(Situation.class);
 
     DamagedLogs(MachineFailures machines) {
         super(machines);
@@ -69,10 +72,16 @@ final class DamagedLogs extends FaultSource {
         damage(member, Situation.SECTOR_UNREADABLE, SimulatedDisk::spoil);
     }
 
+    /// With random numbers of its own for each kind of damage.
+    private DamagedKeptFiles kept(Situation kind) {
+        return kept.computeIfAbsent(kind, _ -> new DamagedKeptFiles(this, world.random("kept files " + kind)));
+    }
+
     /// Damages bytes that the node has indexed, since a node trusts bytes that it has just written. Not while
     /// a lost disk is being filled again, because two lost disks are more than the cluster promises to
     /// survive.
     private void damage(SimulatedMember member, Situation situation, Damage damage) {
+        kept(situation).strike(member, (file, offset) -> damage.to(file.directory(), file.name(), offset));
         int number = cluster.members().indexOf(member);
         boolean isFilling = cluster.members().stream().anyMatch(SimulatedMember::wasWiped) && !cluster.isWhole();
         if (!injector.mayRot(number) || isFilling || !member.isServing()) return;

@@ -269,6 +269,12 @@ public final class SimulatedDisk implements Disk {
         present(name).spoil(position);
     }
 
+    /// True if a sector of the file was spoiled and has not been written since.
+    public boolean hasUnreadableSector(String name) {
+        var file = present(name);
+        return !file.canRead(0, file.length());
+    }
+
     /// Gives a sector of a file the bytes of another one: a write landed in the wrong place.
     public void misplace(String name, long from, long to) {
         present(name).misplace(from, to);

@@ -112,11 +112,11 @@ final class DamagedKeptFilesTest {
     @Test
     void replicas_of_which_none_has_a_sound_file_repair_each_other() {
         var cluster = new Cluster(ReplicationMode.RAFT, 3);
-        for (int node = 0; node < 3; node++) {
-            cluster.rot(node, node);
-            cluster.rot(node, (node + 1) % 3);
-            assertThat(cluster.read(node)).hasSizeLessThan(3);
-        }
+        cluster.rot(0, 0);
+        cluster.rot(1, 1);
+        cluster.rot(2, 0);
+        cluster.rot(2, 1);
+        for (int node = 0; node < 3; node++) assertThat(cluster.read(node)).hasSizeLessThan(2);
         cluster.world.world.runFor(20 * SECOND);
         cluster.assertSound();
     }

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.world.World;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+
+/// Damage to the kept files of running nodes. Another replica always has a sound copy of each message.
+///
+/// In half of the seeds any bytes are damaged, on the one machine whose disk rots. In the others all replicas have
+/// damage at once, each in other records, so that no file is sound and yet nothing may be lost.
+final class DamagedKeptFiles extends FaultSource {
+    private static final int SECTOR_BYTES = 512;
+    private static final int MIN_REPLICAS_FOR_ALL = 3;
+    private static final int RETRY_MILLIS = 2_000;
+
+    DamagedKeptFiles(FaultSource source, RandomGenerator chance) {
+        super(source.injector, source.cluster, chance);
+    }
+
+    /// Flips a bit, or half of the time gives a file and the offset of a sector to `damage`. It waits until there is a
+    /// file whose messages other replicas have, too.
+    void strike(SimulatedMember member, BiConsumer<KeptFileBytes, Long> damage) {
+        if (isOver() || !cluster.plan().keeping().isTopicKept()) return;
+        if (!tryStrike(member, damage)) world.after(upTo(RETRY_MILLIS), () -> strike(any(), damage));
+    }
+
+    private boolean tryStrike(SimulatedMember member, BiConsumer<KeptFileBytes, Long> damage) {
+        int shard = chance.nextInt(cluster.shards().size());
+        var replicas = cluster.members().stream()
+                .filter(each -> SimulatedCluster.shard(each, cluster.shards().get(shard))
+                        .isPresent())
+                .toList();
+        if (replicas.size() < 2 || !replicas.contains(member)) return false;
+        long keptEverywhere = replicas.stream()
+                .mapToLong(replica -> keptBelow(replica, shard))
+                .min()
+                .orElseThrow();
+        return isEverywhere(world, cluster.plan())
+                ? damageRecords(replicas, shard, keptEverywhere)
+                : damageAnyBytes(member, shard, keptEverywhere, damage);
+    }
+
+    /// True if all replicas are damaged in this run. Not while voters change: the only replica with a sound copy of
+    /// some record might leave.
+    static boolean isEverywhere(World world, RunPlan plan) {
+        return world.random("kept files rot everywhere").nextBoolean()
+                && plan.nodes() >= MIN_REPLICAS_FOR_ALL
+                && !plan.faults().contains(Fault.CHANGE_VOTERS);
+    }
+
+    /// Below this position the replica has in files all that is kept.
+    private long keptBelow(SimulatedMember replica, int shard) {
+        var directory = replica.machine().disk().directory("group-" + shard).directory("kept");
+        if (directory.exists("incomplete")) return 0;
+        return SimulatedCluster.shard(replica, cluster.shards().get(shard))
+                .map(view -> view.replication().start())
+                .orElse(0L);
+    }
+
+    /// Those that still have both frames and both tables, so that one of each is left.
+    private static List<KeptFileBytes> files(SimulatedMember member, int shard, long below) {
+        return KeptFileBytes.of(member, shard).stream()
+                .filter(file -> file.hasEqualFrames() && file.hasEqualTables() && file.to() <= below)
+                .toList();
+    }
+
+    private boolean damageAnyBytes(
+            SimulatedMember member, int shard, long below, BiConsumer<KeptFileBytes, Long> damage) {
+        int number = cluster.members().indexOf(member);
+        var files = files(member, shard, below);
+        if (files.isEmpty() || !injector.mayRot(number)) return false;
+        injector.rots(number);
+        var file = files.get(chance.nextInt(files.size()));
+        // Both tables may lie in one sector, and no node starts without one.
+        int sectors = file.tablesAt() / SECTOR_BYTES;
+        if (sectors > 0 && chance.nextBoolean()) damage.accept(file, (long) chance.nextInt(sectors) * SECTOR_BYTES);
+        else file.directory().rot(file.name(), anyOffset(file), chance.nextInt(8));
+        return true;
+    }
+
+    /// Half of the time near the end, where the indexes are.
+    private int anyOffset(KeptFileBytes file) {
+        int size = file.size();
+        return size - 1 - chance.nextInt(chance.nextBoolean() ? size : Math.ceilDiv(size, 8));
+    }
+
+    /// Each record may be damaged on one replica only, which follows from its position.
+    private boolean damageRecords(List<SimulatedMember> replicas, int shard, long below) {
+        if (replicas.size() < cluster.members().size() || below == 0) return false;
+        long position = chance.nextLong(below);
+        for (int number = 0; number < replicas.size(); number++) {
+            int own = number;
+            var file = files(replicas.get(number), shard, below).stream()
+                    .filter(each -> each.to() > position)
+                    .findFirst();
+            var records = file.map(KeptFileBytes::records).orElse(List.of()).stream()
+                    .filter(record -> record.position() / Long.BYTES % replicas.size() == own)
+                    .toList();
+            if (records.isEmpty()) continue;
+            // No disk is replaced or set back from now on.
+            if (!injector.isAnyRotten()) injector.rots(number);
+            var record = records.get(chance.nextInt(records.size()));
+            file.orElseThrow()
+                    .directory()
+                    .rot(file.get().name(), record.offset() + chance.nextInt(record.bytes()), chance.nextInt(8));
+        }
+        return true;
+    }
+}
