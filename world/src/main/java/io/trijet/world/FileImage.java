@@ -30,6 +30,8 @@ final class FileImage {
     private final List<MemorySegment> outgrown = new ArrayList<>();
     private final List<Snapshot> forcing = new ArrayList<>();
 
+    private Runnable whenResized = () -> {};
+
     /// Sectors that a force must make durable.
     static final class Snapshot {
         private final long length;
@@ -58,6 +60,11 @@ final class FileImage {
         for (int free = allocated.nextClearBit(sectorOf(position)); free < to; free = allocated.nextClearBit(free + 1))
             count++;
         return count;
+    }
+
+    /// `listener` runs whenever `allocatedSectors` may have changed.
+    void whenResized(Runnable listener) {
+        whenResized = listener;
     }
 
     int allocatedSectors() {
@@ -105,6 +112,7 @@ final class FileImage {
             int keep = sectorOf(size + SECTOR - 1);
             allocated.clear(keep, Math.max(keep, sectorOf(old + SECTOR - 1)));
             allocatedSectors = allocated.cardinality();
+            whenResized.run();
         }
         length = size;
     }
@@ -290,6 +298,7 @@ final class FileImage {
         dirty.set(from, to);
         allocatedSectors += newSectors(position, size);
         allocated.set(from, to);
+        whenResized.run();
     }
 
     private void reserve(long size) {

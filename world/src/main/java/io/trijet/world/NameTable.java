@@ -19,6 +19,9 @@ final class NameTable {
     private final Deque<Change> unforced = new ArrayDeque<>();
     private long settled;
 
+    /// Sum over the files that processes see, which every write asks for; -1 after a change.
+    private long allocatedSectors;
+
     private sealed interface Change {
         record Put(String name, FileImage file) implements Change {}
 
@@ -33,6 +36,17 @@ final class NameTable {
 
     Collection<FileImage> files() {
         return seen.values();
+    }
+
+    long allocatedSectors() {
+        if (allocatedSectors >= 0) return allocatedSectors;
+        allocatedSectors = 0;
+        for (var file : seen.values()) allocatedSectors += file.allocatedSectors();
+        return allocatedSectors;
+    }
+
+    private void resized() {
+        allocatedSectors = -1;
     }
 
     /// All files that could exist after a power cut, each once.
@@ -55,6 +69,8 @@ final class NameTable {
 
     void put(String name, FileImage file) {
         seen.put(name, file);
+        file.whenResized(this::resized);
+        resized();
         unforced.add(new Change.Put(name, file));
     }
 
@@ -62,11 +78,13 @@ final class NameTable {
         var file = seen.remove(from);
         if (file == null) throw new IllegalArgumentException("no file " + from);
         seen.put(to, file);
+        resized();
         unforced.add(new Change.Move(from, to, file));
     }
 
     void drop(String name) {
         seen.remove(name);
+        resized();
         unforced.add(new Change.Drop(name));
     }
 
@@ -91,6 +109,7 @@ final class NameTable {
         unforced.clear();
         seen.clear();
         seen.putAll(durable);
+        resized();
         return lost;
     }
 

@@ -212,7 +212,7 @@ final class SimulatedMedium {
 
     private long ownBytes() {
         long sectors = 0;
-        for (var directory : directories) for (var file : directory.files()) sectors += file.allocatedSectors();
+        for (var directory : directories) sectors += directory.allocatedSectors();
         return sectors * FileImage.SECTOR;
     }
 

@@ -30,7 +30,6 @@ import java.util.function.ToLongFunction;
 public final class KeptMessages implements OlderRecords, AutoCloseable {
     static final String DIRECTORY = "kept";
     private static final String FILE_NAME = "[0-9]{20}";
-    private static final int PIECE_BYTES = 1 << 20;
     /// Above this number files are open only while they are read.
     private static final int MOST_OPEN = 16;
 
@@ -392,28 +391,6 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
         open.remove(file);
         open.add(file);
         if (open.size() > MOST_OPEN) open.removeFirst().rest();
-    }
-
-    /// Replaces what is kept in one shard's directory by what another has, which is only read. Durable on return.
-    public static void copy(Disk from, Disk to) throws IOException {
-        var target = to.directory(DIRECTORY);
-        for (var name : target.names()) target.delete(name);
-        var source = from.directory(DIRECTORY);
-        for (var name : source.names()) if (name.matches(FILE_NAME)) copy(source, target, name);
-        target.forceNames();
-    }
-
-    private static void copy(Disk source, Disk target, String name) throws IOException {
-        var piece = MemorySegment.ofArray(new byte[PIECE_BYTES]);
-        try (var read = source.open(name);
-                var written = target.create(name, 0)) {
-            for (long at = 0; at < read.size(); at += PIECE_BYTES) {
-                var bytes = piece.asSlice(0, Math.min(PIECE_BYTES, read.size() - at));
-                read.read(at, bytes);
-                written.write(at, bytes);
-            }
-            written.force();
-        }
     }
 
     @Override
