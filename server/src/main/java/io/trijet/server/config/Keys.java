@@ -29,7 +29,7 @@ public final class Keys {
     public static final Key<String> CLUSTER_ID = key(
             "cluster-id",
             "",
-            "random id of the cluster, set when it is formed; empty: as in the data directory",
+            "id of the cluster, set when it is formed; empty: as in the data directory",
             String::strip);
     public static final Key<NodeId> NODE = key(
             "node",
