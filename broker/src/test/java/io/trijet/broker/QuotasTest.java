@@ -113,7 +113,8 @@ final class QuotasTest {
         }
     }
 
-    /// How long a message of bob takes, who sends one every 20 ms, while ann sends as much as she can.
+    /// How long a message of bob takes, who sends one every 7 ms, while ann sends as much as she can.
+    /// Her quota lets one through every 40 ms: a pace that divides that would meet hers always, or never.
     private long latencyBeside(int sendsOfAnn) {
         var node = world.leader();
         var ann = new Producer("ann", LARGE_BYTES);
@@ -121,7 +122,7 @@ final class QuotasTest {
         // What ann may send at once has passed.
         for (int millis = 0; millis < 2500; millis++) {
             ann.keepBusy(node, sendsOfAnn);
-            if (millis >= 1500 && millis % 20 == 0) bob.post(node);
+            if (millis >= 1500 && millis % 7 == 0) bob.post(node);
             world.world.runFor(MILLI);
             bob.takeAnswers();
         }
