@@ -5,7 +5,6 @@ import io.trijet.broker.backup.BackupRejectedException;
 import io.trijet.broker.backup.BackupRun;
 import io.trijet.broker.backup.FailoverSource;
 import io.trijet.server.config.ConfigException;
-import io.trijet.server.config.ConfiguredCluster;
 import io.trijet.server.nodes.NodeHttp;
 import io.trijet.server.real.FileDisk;
 import io.trijet.server.real.SystemClock;
@@ -13,8 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -50,7 +47,7 @@ public final class BackupCommand implements Callable<Integer> {
             paramLabel = "URL",
             split = ",",
             description = "HTTP of the nodes; while one is away the others are asked"
-                    + " (default: as -c says, or http://127.0.0.1:8071 to 8073)")
+                    + " (default: as -c or TRIJET_URL says, or http://127.0.0.1:8071 to 8073)")
     private List<String> urls = List.of();
 
     @Option(
@@ -84,9 +81,8 @@ public final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws ConfigException {
         var access = new NodeHttp.Access(tokenFiles, System.getenv());
-        var nodes = nodeUrls().stream()
-                .map(url -> new NodeHttp(url, ANSWER, access))
-                .toList();
+        var named = urls.isEmpty() ? new BackupAddresses(access, OWN_NODES).find(file) : urls;
+        var nodes = named.stream().map(url -> new NodeHttp(url, ANSWER, access)).toList();
         var patience = new FailoverSource.Patience(
                 Duration.ofSeconds(patienceSeconds), new SystemClock(), BackupCommand::pause, BackupCommand::tell);
         var source = new FailoverSource(nodes.stream().map(HttpNode::new).toList(), patience, !isLeaderless);
@@ -122,14 +118,5 @@ public final class BackupCommand implements Callable<Integer> {
 
     private static void tell(String text) {
         text.lines().forEach(line -> System.err.println("trijet: " + line));
-    }
-
-    private Collection<String> nodeUrls() throws ConfigException {
-        if (!urls.isEmpty()) return urls;
-        var addresses = ConfiguredCluster.find(file);
-        if (addresses.isEmpty()) return OWN_NODES;
-        var found = new ArrayList<>(List.of(addresses.get().http()));
-        found.addAll(addresses.get().otherHttp());
-        return found;
     }
 }

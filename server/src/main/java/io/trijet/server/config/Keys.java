@@ -158,10 +158,10 @@ public final class Keys {
     public static final Key<Long> SCRUB_BYTES_PER_SECOND = key(
             "scrub-bytes-per-second",
             "8MiB",
-            "speed at which the log is checked for damage in the background; 0: off",
+            "speed at which the log and the kept files are checked for damage in the background; 0: off",
             Units::bytes);
-    public static final Key<Duration> SCRUB_EVERY =
-            key("scrub-every", "24h", "pause between two checks of the whole log", Units::duration);
+    public static final Key<Duration> SCRUB_EVERY = key(
+            "scrub-every", "24h", "pause between two checks of the whole log, and of all kept files", Units::duration);
     public static final Key<Long> CACHE_BYTES = key(
             "cache-bytes",
             "256MiB",
