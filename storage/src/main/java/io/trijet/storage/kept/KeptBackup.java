@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
-import java.util.zip.CRC32C;
 
 /// The kept files of one shard in a backup directory. For a command that waits: each call blocks, and is durable on
 /// return.
@@ -188,20 +188,18 @@ public final class KeptBackup {
         return next.file() == first.file() && next.total() == first.total() && next.offset() == offset;
     }
 
-    /// Reads the file against its checksum. One that has only an index has no such checksum.
+    /// Reads the whole file. Of one that has only an index just the frames can be checked here; nodes check the rest.
     static boolean isSound(Disk disk, KeptFile file) throws IOException {
-        if (file.isArchived()) return true;
-        var checksum = new CRC32C();
+        var check = new KeptCheck(file.bytes());
         var piece = MemorySegment.ofArray(new byte[(int) Math.min(file.bytes(), 1 << 20)]);
-        long end = file.bytes() - KeptShape.BYTES;
         try (var source = disk.open(file.name())) {
-            for (long at = KeptShape.BYTES; at < end; at += piece.byteSize()) {
-                var bytes = piece.asSlice(0, Math.min(piece.byteSize(), end - at));
-                source.read(at, bytes);
-                checksum.update(bytes.asByteBuffer());
+            while (!check.isDone()) {
+                var bytes = piece.asSlice(0, Math.min(piece.byteSize(), file.bytes() - check.position()));
+                source.read(check.position(), bytes);
+                check.add(bytes);
             }
         }
-        return (int) checksum.getValue() == file.wholeChecksum();
+        return check.fault(file.shape(), OptionalInt.empty()).isEmpty();
     }
 
     private void add(KeptFile file) throws IOException {
