@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -43,6 +44,6 @@ public final class BrokerLimits {
     }
 
     public BrokerLimits with(Limit limit, Duration value) {
-        return with(limit, value.toNanos());
+        return with(limit, TimeUnit.NANOSECONDS.convert(value));
     }
 }

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -189,10 +190,14 @@ public final class TopicRetention {
         return ownMillis > cluster.agreement().smallestKnown(ComparedSetting.RETENTION);
     }
 
-    /// 0 if the topic has no time of its own.
+    /// 0 if the topic has no time of its own. Version 0.1.0 stored any text: what is no number means none.
     static long ownMillis(TopicConfig topic) {
-        return Duration.ofHours(Long.parseLong(attribute(topic, Attributes.RESERVE_TIME)))
-                .toMillis();
+        try {
+            long hours = Long.parseLong(attribute(topic, Attributes.RESERVE_TIME));
+            return TimeUnit.HOURS.toMillis(Math.max(0, hours));
+        } catch (NumberFormatException _) {
+            return 0;
+        }
     }
 
     /// `isInLog`: none of its messages is kept besides the log.
