@@ -42,6 +42,7 @@ import io.trijet.shard.forward.Forwarder;
 import io.trijet.shard.leader.ShardLeaders;
 import io.trijet.shard.quota.Excesses;
 import io.trijet.shard.quota.Quotas;
+import io.trijet.shard.request.QueryCaller;
 import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.route.OperatorRequests;
 import io.trijet.shard.route.RequestRouter;
@@ -241,9 +242,9 @@ public final class BrokerNode implements AutoCloseable {
     }
 
     /// Why `changeNodes` would refuse, on the first shard's lane; empty if it would not. Changes nothing.
-    public void judgeNodes(NodeList next, Consumer<Optional<String>> refusal) {
+    public void judgeNodes(NodeList next, QueryCaller<Optional<String>> refusal) {
         var needed = stillNeeded(next);
-        replicas.first().judgeNodes(next, why -> refusal.accept(needed.or(() -> why)));
+        replicas.first().judgeNodes(next, refusal.through(why -> needed.or(() -> why)));
     }
 
     private Optional<String> stillNeeded(NodeList next) {
@@ -354,9 +355,8 @@ public final class BrokerNode implements AutoCloseable {
         replicas.named(shardName).checksum(from, to, caller);
     }
 
-    /// The messages from `from` on that this node has and, without a leader, does not serve: a MiB of them at
-    /// most.
-    public void unserved(String shardName, long from, Consumer<UnservedMessages> whenRead) {
+    /// The messages from `from` on that this node has and, without a leader, does not serve: at most a MiB.
+    public void unserved(String shardName, long from, QueryCaller<UnservedMessages> whenRead) {
         replicas.named(shardName).unserved(from, whenRead);
     }
 
@@ -368,7 +368,7 @@ public final class BrokerNode implements AutoCloseable {
     }
 
     /// Messages of a queue of the shard, as this node has them.
-    public void queuePage(String shardName, QueuePage.Wanted wanted, Consumer<QueuePage> whenRead) {
+    public void queuePage(String shardName, QueuePage.Wanted wanted, QueryCaller<QueuePage> whenRead) {
         replicas.named(shardName).queuePage(wanted, whenRead);
     }
 
@@ -378,17 +378,17 @@ public final class BrokerNode implements AutoCloseable {
     }
 
     /// What is safe of the shard's log from `from`, a record boundary, on: about a MiB.
-    public void backupPiece(String shardName, long from, Consumer<BackupPiece> whenRead) {
+    public void backupPiece(String shardName, long from, QueryCaller<BackupPiece> whenRead) {
         replicas.named(shardName).backupPiece(from, whenRead);
     }
 
     /// What comes next of the messages that the shard keeps besides its log: about a MiB.
-    public void kept(String shardName, KeptAsk ask, Consumer<KeptAnswer> whenRead) {
+    public void kept(String shardName, KeptAsk ask, QueryCaller<KeptAnswer> whenRead) {
         replicas.named(shardName).kept(ask, whenRead);
     }
 
     /// The shard's youngest checkpoint; empty before there is one. Replicas take their own, at other positions.
-    public void checkpoint(String shardName, Consumer<Optional<Checkpoints.Checkpoint>> whenRead) {
+    public void checkpoint(String shardName, QueryCaller<Optional<Checkpoints.Checkpoint>> whenRead) {
         replicas.named(shardName).checkpoint(whenRead);
     }
 

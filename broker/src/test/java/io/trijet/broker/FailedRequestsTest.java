@@ -3,25 +3,38 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.broker.log.BackupPiece;
+import io.trijet.broker.log.ChecksumCaller;
+import io.trijet.broker.log.LogChecksum;
+import io.trijet.environment.Address;
+import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
+import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
 import io.trijet.environment.Metric;
 import io.trijet.environment.UntrustedStateError;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.name.Language;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.request.QueryCaller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -131,6 +144,106 @@ final class FailedRequestsTest implements Meter {
         int send = client.sendMessage("T", 1, "body", MessageProperties.of(Map.of()));
         assertThat(client.await(send).code()).isEqualTo(ResponseCode.SUCCESS);
         assertFailedAlone(client.await(pull), client);
+    }
+
+    /// A connection on which every answer throws.
+    private static final class BrokenConnection implements Connection {
+        private boolean isClosed;
+
+        @Override
+        public Address remote() {
+            return new Address("10.0.1.1", 1);
+        }
+
+        @Override
+        public void push(MemorySegment bytes) {
+            bug();
+        }
+
+        @Override
+        public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
+            bug();
+        }
+
+        @Override
+        public void close(String why) {
+            isClosed = true;
+        }
+
+        @Override
+        public void onClosed(Lane lane, Runnable whenClosed) {}
+    }
+
+    private void assertAnswerFailsAlone(int code, Fields fields) {
+        behaveAsAServer();
+        var connection = new BrokenConnection();
+        var frame = new Frame(
+                HeaderEncoding.JSON, code, Language.JAVA, FrameCodec.VERSION, 1, 0, null, fields, Response.NO_BODY);
+        leader.machine.lane(TestCluster.GROUP).post(() -> leader.broker().handle(frame, connection, 0));
+        cluster.until(() -> connection.isClosed || !fatal.isEmpty());
+        assertThat(fatal).isEmpty();
+        assertThat(survived).hasSize(1);
+    }
+
+    @Test
+    void an_exception_in_a_later_step_of_a_search_by_tag_leaves_room_for_the_next_search() {
+        var search = Fields.builder()
+                .add("topic", "T")
+                .add("key", "tag")
+                .add("indexType", "T")
+                .add("maxNum", 1)
+                .add("beginTimestamp", 0)
+                .add("endTimestamp", Long.MAX_VALUE)
+                .build();
+        assertAnswerFailsAlone(RequestCode.QUERY_MESSAGE, search);
+        assertThat(client(0).ask(RequestCode.QUERY_MESSAGE, search).code()).isEqualTo(ResponseCode.QUERY_NOT_FOUND);
+    }
+
+    @Test
+    void an_exception_in_a_later_step_of_a_backup_piece_is_reported_to_its_caller() {
+        behaveAsAServer();
+        var isFailed = new AtomicBoolean();
+        leader.broker().backupPiece(TestCluster.GROUP, 0, new QueryCaller<>() {
+            @Override
+            public void accept(BackupPiece piece) {
+                bug();
+            }
+
+            @Override
+            public void failed() {
+                isFailed.set(true);
+            }
+        });
+        cluster.until(() -> isFailed.get() || !fatal.isEmpty());
+        assertThat(fatal).isEmpty();
+    }
+
+    @Test
+    void an_exception_in_a_later_step_of_a_checksum_is_reported_to_its_caller() {
+        behaveAsAServer();
+        var told = new ArrayList<String>();
+        leader.broker().checksum(TestCluster.GROUP, 0, Long.MAX_VALUE, new ChecksumCaller() {
+            private int steps;
+
+            @Override
+            public boolean isGone() {
+                if (++steps == 2) bug();
+                return false;
+            }
+
+            @Override
+            public void done(LogChecksum checksum) {
+                told.add("done");
+            }
+
+            @Override
+            public void refused(String why) {
+                told.add(why);
+            }
+        });
+        cluster.until(() -> !told.isEmpty() || !fatal.isEmpty());
+        assertThat(fatal).isEmpty();
+        assertThat(told).singleElement().asString().contains("internal error");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.trijet.broker.backup.ClusterSource.State;
 import io.trijet.broker.backup.ConfirmedEnd;
 import io.trijet.broker.backup.SourceNode;
 import io.trijet.broker.log.BackupPiece;
+import io.trijet.shard.request.QueryCaller;
 import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptAnswer;
 import io.trijet.storage.kept.KeptAsk;
@@ -17,7 +18,6 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /// One member as the command `backup` reaches it: what the routes of its control API do, without HTTP. It reaches a
 /// member that is cut off from the others, too. Each call lets the world go on until it is answered.
@@ -103,7 +103,8 @@ final class BackupLink implements SourceNode {
                 .orElseThrow(() -> new IOException("nothing answers at " + address()));
     }
 
-    private <T> T ask(String shard, boolean isForKept, BiConsumer<BrokerNode, Consumer<T>> request) throws IOException {
+    private <T> T ask(String shard, boolean isForKept, BiConsumer<BrokerNode, QueryCaller<T>> request)
+            throws IOException {
         var node = node(isForKept);
         if (!node.config().shards().contains(shard)
                 || !node.keptElsewhere(shard).isEmpty())

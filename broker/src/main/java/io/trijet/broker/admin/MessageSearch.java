@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 
 /// Finds messages by key, or by tag (12: `queryMsgByKey`, the Dashboard). Owned by the shard's lane.
@@ -98,21 +99,23 @@ public final class MessageSearch implements Feature {
     }
 
     private void goOnSoon(AdminRequest.QueryMessage request, KeySearch search, Exchange exchange) {
-        lane.yieldThen(() -> {
-            try {
-                if (search.goOn()) {
-                    goOnSoon(request, search, exchange);
-                    return;
-                }
-                longSearches--;
-                answer(request, search, exchange);
-            } catch (ArchivedRecordException e) {
-                wait.hold(e, exchange, () -> goOnSoon(request, search, exchange), () -> longSearches--);
-            } catch (IOException e) {
-                longSearches--;
-                exchange.refuse(ResponseCode.SYSTEM_ERROR, "the search by key failed: " + e.getMessage());
-            }
-        });
+        lane.yieldThen(() -> exchange.guard(() -> goOn(request, search, exchange)));
+    }
+
+    private void goOn(AdminRequest.QueryMessage request, KeySearch search, Exchange exchange) {
+        boolean isOver = true;
+        try {
+            isOver = !search.goOn();
+            if (isOver) answer(request, search, exchange);
+            else goOnSoon(request, search, exchange);
+        } catch (ArchivedRecordException e) {
+            isOver = false;
+            wait.hold(e, exchange, () -> goOnSoon(request, search, exchange), () -> longSearches--);
+        } catch (IOException e) {
+            exchange.refuse(ResponseCode.SYSTEM_ERROR, "the search by key failed: " + e.getMessage());
+        } finally {
+            if (isOver) longSearches--;
+        }
     }
 
     private void answer(AdminRequest.QueryMessage request, KeySearch search, Exchange exchange) {
@@ -134,8 +137,11 @@ public final class MessageSearch implements Feature {
         var queues = IntStream.range(0, count)
                 .mapToObj(id -> new QueueKey(request.topic(), id))
                 .toList();
+        Executor later = step -> lane.yieldThen(() -> {
+            if (!exchange.guard(step)) isScanning = false;
+        });
         isScanning = true;
-        new TagScan(indexes, lane, request, queues, most(request)).run(new TagScan.Searcher() {
+        new TagScan(indexes, later, request, queues, most(request)).start(new TagScan.Searcher() {
             @Override
             public void found(List<QueueEntry> entries) {
                 isScanning = false;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.admin;
 
-import io.trijet.environment.Lane;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.message.TagHash;
 import io.trijet.shard.log.StoreTimes;
@@ -13,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 /// Finds the youngest messages of a topic that may have a tag, by the tag hashes in the consume queues, read
 /// from their ends. Yields the lane between steps. Owned by the shard's lane.
@@ -29,7 +29,7 @@ final class TagScan {
 
     private final ConsumeQueues queues;
     private final StoreTimes times;
-    private final Lane lane;
+    private final Executor later;
     private final AdminRequest.QueryMessage request;
     private final int most;
     private final ArrayDeque<QueueKey> left;
@@ -39,21 +39,26 @@ final class TagScan {
     private long end = -1;
     private int foundHere;
 
+    /// `later` runs a step after the lane's other work.
     TagScan(
             MessageSearch.Indexes indexes,
-            Lane lane,
+            Executor later,
             AdminRequest.QueryMessage request,
             List<QueueKey> topic,
             int most) {
         queues = indexes.queues();
         times = indexes.times();
-        this.lane = lane;
+        this.later = later;
         this.request = request;
         this.most = most;
         left = new ArrayDeque<>(topic);
     }
 
-    void run(Searcher searcher) {
+    void start(Searcher searcher) {
+        later.execute(() -> run(searcher));
+    }
+
+    private void run(Searcher searcher) {
         var queue = left.peek();
         if (queue == null) {
             found.sort(Comparator.comparingLong(QueueEntry::position).reversed());
@@ -71,7 +76,7 @@ final class TagScan {
             left.poll();
             end = -1;
         }
-        lane.yieldThen(() -> run(searcher));
+        later.execute(() -> run(searcher));
     }
 
     /// Adds the part of a queue that was stored in the requested time.

@@ -100,7 +100,7 @@ public final class ConsumerOffsets {
     /// must do.
     <T> void whenLasting(Exchange exchange, Supplier<T> look, Consumer<T> tell) {
         replication.confirmLead(
-                () -> whenSafe(exchange, look, tell),
+                () -> exchange.guard(() -> whenSafe(exchange, look, tell)),
                 () -> exchange.abandon("this node does not lead any more, and may know less than the leader"));
     }
 

@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,7 +109,8 @@ public final class GroupProgress implements Feature {
     private void allStats(AdminRequest.DescribeAllConsumeStats request, Exchange exchange) {
         var groups = new TreeSet<>(machine.state().groupsWithOffsets());
         groups.addAll(memberships.groups());
-        new ProgressCollector(reader, context.lane(), groups, topic -> !request.orderedOnly() || isOrdered(topic))
+        Executor later = step -> context.lane().yieldThen(() -> exchange.guard(step));
+        new ProgressCollector(reader, later, groups, topic -> !request.orderedOnly() || isOrdered(topic))
                 .gather(address, found -> {
                     if (isLeading()) offsets.whenLasting(exchange, () -> found, exchange::answer);
                     else exchange.answer(found);

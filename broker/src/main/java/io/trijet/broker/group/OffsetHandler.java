@@ -30,6 +30,7 @@ import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -166,15 +167,21 @@ public final class OffsetHandler implements Feature {
             exchange.answer(offset(queues.minOffset(queue)));
             return;
         }
-        starts.findFirstAdded(group, queue.topic(), queue.queueId(), firstAdded -> {
-            if (firstAdded.isEmpty())
-                exchange.refuse(
-                        ResponseCode.SYSTEM_ERROR,
-                        "where group " + group + " starts in " + queue
-                                + " depends on a broker name that does not answer; ask again");
-            else if (queue.queueId() >= firstAdded.getAsInt()) exchange.answer(offset(queues.minOffset(queue)));
-            else notFound(group, queue, exchange);
-        });
+        starts.findFirstAdded(
+                group,
+                queue.topic(),
+                queue.queueId(),
+                firstAdded -> exchange.guard(() -> answerStart(group, queue, firstAdded, exchange)));
+    }
+
+    private void answerStart(String group, QueueKey queue, OptionalInt firstAdded, Exchange exchange) {
+        if (firstAdded.isEmpty())
+            exchange.refuse(
+                    ResponseCode.SYSTEM_ERROR,
+                    "where group " + group + " starts in " + queue
+                            + " depends on a broker name that does not answer; ask again");
+        else if (queue.queueId() >= firstAdded.getAsInt()) exchange.answer(offset(queues.minOffset(queue)));
+        else notFound(group, queue, exchange);
     }
 
     private static void notFound(String group, QueueKey queue, Exchange exchange) {
@@ -304,7 +311,8 @@ public final class OffsetHandler implements Feature {
     /// elsewhere.
     private void whenCertain(Exchange exchange, Runnable answer) {
         replication.confirmLead(
-                answer, () -> exchange.abandon("this node does not lead any more, and may know less than the leader"));
+                () -> exchange.guard(answer),
+                () -> exchange.abandon("this node does not lead any more, and may know less than the leader"));
     }
 
     /// True if the queue may be asked about; else the exchange is answered.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.group;
 
-import io.trijet.environment.Lane;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.AllConsumeStats;
@@ -13,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -23,16 +23,16 @@ final class ProgressCollector {
     static final int MOST_QUEUES = 50_000;
 
     private final ProgressReader reader;
-    private final Lane lane;
+    private final Executor later;
     private final Predicate<String> isWanted;
     private final ArrayDeque<String> left;
     private final SortedMap<String, List<ConsumeStats>> found = new TreeMap<>();
     private int queues;
 
-    /// `isWanted`: which topics count.
-    ProgressCollector(ProgressReader reader, Lane lane, Collection<String> groups, Predicate<String> isWanted) {
+    /// `later` runs a step after the lane's other work. `isWanted`: which topics count.
+    ProgressCollector(ProgressReader reader, Executor later, Collection<String> groups, Predicate<String> isWanted) {
         this.reader = reader;
-        this.lane = lane;
+        this.later = later;
         this.isWanted = isWanted;
         left = new ArrayDeque<>(groups);
     }
@@ -50,7 +50,7 @@ final class ProgressCollector {
                     ResponseCode.SYSTEM_ERROR, "progress of group " + group + " cannot be read: " + e.getMessage()));
             return;
         }
-        if (queues <= MOST_QUEUES) lane.yieldThen(() -> gather(brokerAddress, whenDone));
+        if (queues <= MOST_QUEUES) later.execute(() -> gather(brokerAddress, whenDone));
         else
             whenDone.accept(Response.refuse(
                     ResponseCode.SYSTEM_ERROR,

@@ -112,7 +112,7 @@ public final class QueueLocks implements Feature {
             return;
         }
         parts.replication.confirmLead(
-                () -> lockHere(asked, exchange),
+                () -> exchange.guard(() -> lockHere(asked, exchange)),
                 () -> exchange.abandon("leadership was lost before queues were locked"));
     }
 

@@ -46,6 +46,6 @@ public final class RegistrationBarrier {
             return;
         }
         parked.give(0);
-        if (!exchange.isAnswered()) answer.run();
+        if (!exchange.isAnswered()) exchange.guard(answer);
     }
 }

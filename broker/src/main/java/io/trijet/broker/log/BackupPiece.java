@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.log;
 
-import io.trijet.environment.Lane;
 import io.trijet.storage.Log;
 import io.trijet.storage.LogPoint;
 import io.trijet.storage.record.CorruptRecordException;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /// A piece of a shard's log for a backup: whole records, back to back, the first of them at `from`. All are
@@ -26,22 +26,22 @@ public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefo
     /// Read before the lane looks at what else there is.
     private static final int STEP_BYTES = 1 << 17;
 
-    /// On the shard's lane, in small steps between its other work. `from` is a record boundary.
-    public static void read(Log log, Lane lane, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
-        new Reader(log, lane, safeEnd, from, whenRead).step();
+    /// On the shard's lane, in small steps: `later` runs one after the lane's other work. `from` is a record boundary.
+    public static void read(Log log, Executor later, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
+        new Reader(log, later, safeEnd, from, whenRead).step();
     }
 
     private static final class Reader {
         private final Log log;
-        private final Lane lane;
+        private final Executor later;
         private final long safeEnd;
         private final long from;
         private final Consumer<BackupPiece> whenRead;
         private final ByteArrayOutputStream found = new ByteArrayOutputStream();
 
-        Reader(Log log, Lane lane, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
+        Reader(Log log, Executor later, long safeEnd, long from, Consumer<BackupPiece> whenRead) {
             this.log = log;
-            this.lane = lane;
+            this.later = later;
             this.safeEnd = safeEnd;
             this.from = from;
             this.whenRead = whenRead;
@@ -51,7 +51,7 @@ public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefo
             if (!log.isOpen()) return;
             long next = from + found.size();
             boolean isThere = next >= log.startPosition() && next < Math.min(safeEnd, log.writtenEnd());
-            if (isThere && found.size() < PIECE_BYTES && read(next)) lane.yieldThen(this::step);
+            if (isThere && found.size() < PIECE_BYTES && read(next)) later.execute(this::step);
             else
                 whenRead.accept(new BackupPiece(
                         start(), safeEnd, from, termBefore(), MemorySegment.ofArray(found.toByteArray())));

@@ -10,4 +10,9 @@ public interface ChecksumCaller {
 
     /// Nothing is computed for this caller; `why` is for people.
     void refused(String why);
+
+    /// A step of the run threw, which is counted and logged.
+    default void failed() {
+        refused("internal error; see the node's log");
+    }
 }

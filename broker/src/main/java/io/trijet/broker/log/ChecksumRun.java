@@ -2,6 +2,7 @@
 package io.trijet.broker.log;
 
 import io.trijet.environment.Lane;
+import io.trijet.shard.request.RequestGuard;
 import io.trijet.storage.Log;
 import io.trijet.storage.record.CorruptRecordException;
 import java.util.ArrayList;
@@ -49,6 +50,12 @@ final class ChecksumRun {
     }
 
     private void step() {
+        if (RequestGuard.outsideShards(lane).run("checksum", this::read)) return;
+        callers.forEach(ChecksumCaller::failed);
+        callers.clear();
+    }
+
+    private void read() {
         if (!isUnderWay()) return;
         boolean isGone = !log.isOpen() || next < log.startPosition() || next >= log.writtenEnd();
         if (next >= to || isGone) {

@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Some messages of a queue as this replica has them, whether it leads or not, for operators who look at a topic.
@@ -48,20 +50,20 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
     public record Source(ConsumeQueues queues, StoreTimes times, MessageFinder finder) {}
 
     /// On the shard's lane. A page ends before a message that is in the archive, and one that begins there waits for
-    /// it:
-    /// for as long as callers do, and then it is left out as a damaged one.
-    public static void read(ShardContext context, Source source, Wanted wanted, Consumer<QueuePage> whenRead) {
+    /// it for as long as callers do, and then it is left out as a damaged one. `guard` runs the later attempts.
+    public static void read(
+            ShardContext context, Source source, Wanted wanted, Executor guard, Consumer<QueuePage> whenRead) {
         long deadline = context.clock().nanos() + context.config().limits().get(Limit.REQUEST_BUDGET) - PAUSE_NANOS;
-        read(context, source, wanted, deadline, whenRead);
+        Executor later = attempt -> context.after(PAUSE_NANOS, () -> guard.execute(attempt));
+        read(source, wanted, () -> context.clock().nanos() - deadline >= 0, later, whenRead);
     }
 
     private static void read(
-            ShardContext context, Source source, Wanted wanted, long deadline, Consumer<QueuePage> whenRead) {
-        boolean isOver = context.clock().nanos() - deadline >= 0;
-        var reading = new Reading(source, wanted.count, !isOver);
+            Source source, Wanted wanted, BooleanSupplier isOver, Executor later, Consumer<QueuePage> whenRead) {
+        var reading = new Reading(source, wanted.count, !isOver.getAsBoolean());
         var page = read(source, wanted, reading);
         if (reading.isAwaited && page.messages.isEmpty())
-            context.after(PAUSE_NANOS, () -> read(context, source, wanted, deadline, whenRead));
+            later.execute(() -> read(source, wanted, isOver, later, whenRead));
         else whenRead.accept(page);
     }
 

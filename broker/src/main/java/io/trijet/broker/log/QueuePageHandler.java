@@ -37,8 +37,8 @@ public final class QueuePageHandler implements Feature {
     public void install(RequestHandlers handlers) {
         handlers.on(
                 AdminRequest.ReadQueue.class,
-                (request, exchange) ->
-                        QueuePage.read(context, source, wanted(request), page -> exchange.answer(written(page))));
+                (request, exchange) -> QueuePage.read(
+                        context, source, wanted(request), exchange::guard, page -> exchange.answer(written(page))));
     }
 
     private static Wanted wanted(ReadQueue request) {

@@ -22,6 +22,7 @@ import io.trijet.shard.config.NodeList;
 import io.trijet.shard.forward.ShardEndpoint;
 import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.QueryCaller;
 import io.trijet.shard.request.RequestGuard;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.Checkpoints;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /// One shard's replica as the rest of the node uses it, from any thread: passes each call to the shard's lane.
@@ -119,10 +121,11 @@ public final class ReplicaHandle implements ShardEndpoint {
         lane.post(() -> ClusterFeatures.clusterMembers(services).change(next, refusal));
     }
 
-    public void judgeNodes(NodeList next, Consumer<Optional<String>> refusal) {
+    public void judgeNodes(NodeList next, QueryCaller<Optional<String>> refusal) {
         query(
                 "check of a node list",
-                () -> refusal.accept(ClusterFeatures.clusterMembers(services).objection(next)));
+                refusal,
+                _ -> refusal.accept(ClusterFeatures.clusterMembers(services).objection(next)));
     }
 
     /// The cluster has these nodes now: see `Replication.become`.
@@ -157,31 +160,35 @@ public final class ReplicaHandle implements ShardEndpoint {
         });
     }
 
-    /// An operator's request that only reads. If it throws there is no outcome, and its caller times out.
-    private void query(String request, Runnable step) {
-        lane.post(() -> replica.guard().run(request, step));
+    /// An operator's request that only reads. Its first step gets the guard for the later ones.
+    private void query(String request, QueryCaller<?> caller, Consumer<Executor> firstStep) {
+        var guard = replica.guard().stepsOf(request, caller::failed);
+        lane.post(() -> guard.execute(() -> firstStep.accept(guard)));
     }
 
     public void checksum(long from, long to, ChecksumCaller caller) {
         lane.post(() -> checksums.ask(from, to, caller));
     }
 
-    public void unserved(long from, Consumer<UnservedMessages> whenRead) {
-        query("unserved messages", () -> whenRead.accept(UnservedMessages.read(log, replication, from)));
+    public void unserved(long from, QueryCaller<UnservedMessages> whenRead) {
+        query("unserved messages", whenRead, _ -> whenRead.accept(UnservedMessages.read(log, replication, from)));
     }
 
-    public void queuePage(QueuePage.Wanted wanted, Consumer<QueuePage> whenRead) {
+    public void queuePage(QueuePage.Wanted wanted, QueryCaller<QueuePage> whenRead) {
         var storage = services.storage();
         var source = new QueuePage.Source(storage.queues(), storage.times(), storage.finder());
-        query("queue page", () -> QueuePage.read(services.context(), source, wanted, whenRead));
+        query("queue page", whenRead, guard -> QueuePage.read(services.context(), source, wanted, guard, whenRead));
     }
 
-    public void backupPiece(long from, Consumer<BackupPiece> whenRead) {
-        query("backup piece", () -> BackupPiece.read(log, lane, replication.safeEnd(), from, whenRead));
+    public void backupPiece(long from, QueryCaller<BackupPiece> whenRead) {
+        query("backup piece", whenRead, guard -> {
+            Executor later = step -> lane.yieldThen(() -> guard.execute(step));
+            BackupPiece.read(log, later, replication.safeEnd(), from, whenRead);
+        });
     }
 
-    public void kept(KeptAsk ask, Consumer<KeptAnswer> whenRead) {
-        lane.post(() -> whenRead.accept(kept(ask)));
+    public void kept(KeptAsk ask, QueryCaller<KeptAnswer> whenRead) {
+        query("kept messages", whenRead, _ -> whenRead.accept(kept(ask)));
     }
 
     private KeptAnswer kept(KeptAsk ask) {
@@ -196,8 +203,8 @@ public final class ReplicaHandle implements ShardEndpoint {
         }
     }
 
-    public void checkpoint(Consumer<Optional<Checkpoints.Checkpoint>> whenRead) {
-        lane.post(() -> whenRead.accept(parts.checkpoints().latest()));
+    public void checkpoint(QueryCaller<Optional<Checkpoints.Checkpoint>> whenRead) {
+        query("checkpoint", whenRead, _ -> whenRead.accept(parts.checkpoints().latest()));
     }
 
     public void close() {

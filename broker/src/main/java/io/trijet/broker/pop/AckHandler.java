@@ -119,6 +119,10 @@ public final class AckHandler implements Feature {
         var exchanges = List.copyOf(waiting);
         done.clear();
         waiting.clear();
+        Exchange.guardAll(exchanges, () -> write(messages, exchanges));
+    }
+
+    private void write(List<GroupOffset> messages, List<Exchange> exchanges) {
         int from = 0;
         // If these are rejected, so is the last record.
         for (; messages.size() - from > MAX_RECORD_MESSAGES; from += MAX_RECORD_MESSAGES)

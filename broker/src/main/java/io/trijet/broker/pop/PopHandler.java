@@ -226,7 +226,7 @@ public final class PopHandler implements Feature {
     /// Gives the group its start offsets. They become safe before it pops, or a new leader might start it further on.
     private void start(PendingPop pop) {
         offsets.findStarts(pop.request(), starts -> {
-            if (starts.isPresent()) start(pop, starts.get());
+            if (starts.isPresent()) pop.exchange().guard(() -> start(pop, starts.get()));
             else
                 pop.exchange()
                         .refuse(
@@ -346,7 +346,7 @@ public final class PopHandler implements Feature {
 
         @Override
         public void expire(PendingPop pop) {
-            nothing(pop);
+            pop.exchange().guard(() -> nothing(pop));
         }
     }
 }

@@ -233,7 +233,8 @@ public final class PullHandler implements Feature {
             case OffsetRule.Verdict.Here() -> read(pulling, first);
             case OffsetRule.Verdict.Later() -> await(pulling);
             case OffsetRule.Verdict.Moved(long offset) ->
-                replication.confirmLead(() -> answers.moved(pulling, offset), () -> detour(pulling));
+                replication.confirmLead(
+                        () -> pulling.exchange.guard(() -> answers.moved(pulling, offset)), () -> detour(pulling));
             case OffsetRule.Verdict.AtLeader() -> detour(pulling);
         }
     }
@@ -328,7 +329,8 @@ public final class PullHandler implements Feature {
     /// What is due and not answered yet is answered with the next alarm, which is due at once.
     private void expire() {
         alarm = null;
-        for (var waiter : waiting.takeDue(clock.nanos(), MOST_AT_ONCE)) answers.nothing(waiter.pull());
+        for (var waiter : waiting.takeDue(clock.nanos(), MOST_AT_ONCE))
+            waiter.pull().exchange.guard(() -> answers.nothing(waiter.pull()));
         setAlarm();
     }
 

@@ -64,7 +64,7 @@ public final class SendBackHandler implements Feature {
         waiting++;
         context.after(WAIT_NANOS, () -> {
             waiting--;
-            sendBack(request, exchange);
+            exchange.guard(() -> sendBack(request, exchange));
         });
     }
 

@@ -169,7 +169,7 @@ public final class TopicCreator {
             makings.remove(name);
             for (var waiter : making.waiters) {
                 parts.parked.give(waiter.bytes);
-                if (parts.leadership.isHere()) waiter.then.run();
+                if (parts.leadership.isHere()) waiter.exchange.guard(waiter.then);
                 else waiter.exchange.abandon("leadership was lost while topic " + name + " was made");
             }
         }

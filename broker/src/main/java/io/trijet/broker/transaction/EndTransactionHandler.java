@@ -108,7 +108,10 @@ final class EndTransactionHandler implements Feature {
 
     /// The producer may decide before the index has the half message.
     private void decideSome() {
-        for (int i = 0; i < STEP && isNextReady(); i++) decide(waiting.removeFirst());
+        for (int i = 0; i < STEP && isNextReady(); i++) {
+            var decision = waiting.removeFirst();
+            decision.exchange.guard(() -> decide(decision));
+        }
         if (isNextReady()) goOnLater();
     }
 

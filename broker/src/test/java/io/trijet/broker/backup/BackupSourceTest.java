@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.ConsumerWorld;
 import io.trijet.broker.log.BackupPiece;
 import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.request.QueryCaller;
 import io.trijet.storage.record.RecordReader;
 import java.util.ArrayList;
 import java.util.function.Consumer;
@@ -22,7 +23,7 @@ final class BackupSourceTest {
         world.settle();
     }
 
-    private <T> T ask(Consumer<Consumer<T>> request) {
+    private <T> T ask(Consumer<QueryCaller<T>> request) {
         var answers = new ArrayList<T>();
         request.accept(answers::add);
         assertThat(world.world.runUntil(() -> !answers.isEmpty(), 10 * ConsumerWorld.SECOND))

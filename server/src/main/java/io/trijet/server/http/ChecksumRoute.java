@@ -112,6 +112,11 @@ final class ChecksumRoute {
         }
 
         @Override
+        public void failed() {
+            answer.completeExceptionally(Problem.failedQuery());
+        }
+
+        @Override
         public void close() {
             isGone = true;
         }

@@ -94,8 +94,9 @@ final class ClusterQueries {
                     .filter(answer -> answer.code() == ResponseCode.SUCCESS)
                     .map(QueuePageHandler::read)
                     .orElseThrow(() -> unanswered(shard));
-        return asked(PATIENCE, (Consumer<QueuePage> answer) -> node.known().queuePage(shard, wanted, answer))
-                .join()
+        var page = new PendingQuery<QueuePage>();
+        node.known().queuePage(shard, wanted, page);
+        return page.await(PATIENCE)
                 .orElseThrow(() -> new Problem(
                         504, "No answer in time", "the node is too busy to read messages", "try again in a moment"));
     }

@@ -60,6 +60,7 @@ public final class ControlApi implements AutoCloseable {
     private final HttpAccess access;
     private final HttpConnections connections;
     private final ChecksumRoute checksums;
+    private final LargeAnswers largeAnswers = new LargeAnswers(LargeAnswers.PATIENCE);
     private final WebServer server;
     private final Supplier<ProcessFacts> facts;
 
@@ -138,7 +139,7 @@ public final class ControlApi implements AutoCloseable {
         routing.addFilter((chain, request, response) -> {
             if (isSentToLogin(request))
                 response.status(303).header(HeaderNames.LOCATION, Logins.PAGE).send();
-            else chain.proceed();
+            else largeAnswers.serve(request.path().path(), chain::proceed);
         });
         get(routing, "/", ControlApi::front);
         get(routing, "/health/live", (_, response) -> live(response));

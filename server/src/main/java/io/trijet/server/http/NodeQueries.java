@@ -20,6 +20,7 @@ import io.trijet.server.login.Person;
 import io.trijet.server.metrics.StoredTimes.Place;
 import io.trijet.server.real.BlockedLoopDetector;
 import io.trijet.shard.config.NodeList;
+import io.trijet.shard.request.QueryCaller;
 import io.trijet.shard.retention.DeletionForecasts;
 import io.trijet.shard.retention.RetentionAgreement;
 import io.trijet.storage.index.Checkpoints;
@@ -30,11 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -122,7 +119,7 @@ public final class NodeQueries implements HttpAccess.Users {
 
     /// How many messages of a shard that retention would delete; empty if they were not counted in time.
     Optional<Long> deletedBy(DeletionForecasts.Forecast forecast, RetentionAgreement after) {
-        return NodeQueries.<Long>ask(LONG, answer -> forecast.count(after, answer::accept));
+        return NodeQueries.<Long>ask(LONG, answer -> forecast.count(after, answer));
     }
 
     UpgradeOutcome finishUpgrade() {
@@ -229,24 +226,15 @@ public final class NodeQueries implements HttpAccess.Users {
         return Map.copyOf(read);
     }
 
-    private static <T> T required(Duration timeout, Consumer<Consumer<T>> question) {
+    private static <T> T required(Duration timeout, Consumer<QueryCaller<T>> question) {
         return ask(timeout, question)
                 .orElseThrow(() -> new Problem(
                         504, "No answer in time", "the node did not answer within " + timeout, "look at its log"));
     }
 
-    private static <T> Optional<T> ask(Duration timeout, Consumer<Consumer<T>> question) {
-        var answer = new CompletableFuture<T>();
-        question.accept(answer::complete);
-        try {
-            return Optional.of(answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (TimeoutException e) {
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("nobody completes it exceptionally", e);
-        }
+    private static <T> Optional<T> ask(Duration timeout, Consumer<QueryCaller<T>> question) {
+        var answer = new PendingQuery<T>();
+        question.accept(answer);
+        return answer.await(timeout);
     }
 }

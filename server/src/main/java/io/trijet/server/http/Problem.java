@@ -39,6 +39,11 @@ final class Problem extends RuntimeException {
         }
     }
 
+    /// A query threw on a lane, which has logged the exception.
+    static Problem failedQuery() {
+        return new Problem(500, "Internal error", "the node failed to read this", "look at the node's log");
+    }
+
     static Problem notYet() {
         return new Problem(503, "Not ready", "the node is still recovering its log", "try again in a moment");
     }

@@ -2,6 +2,8 @@
 package io.trijet.shard.log;
 
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.request.QueryCaller;
+import io.trijet.shard.request.RequestGuard;
 import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.retention.ComparedSetting;
 import io.trijet.shard.retention.DeletionForecasts;
@@ -13,7 +15,6 @@ import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 import java.io.IOException;
 import java.util.Iterator;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,7 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
     private final Supplier<? extends Catalog> catalog;
 
     /// Messages in records `[from, to)` are counted, unless their topic's own time is above `logMillis`.
-    private record Question(long from, long to, long logMillis, LongConsumer answer) {}
+    private record Question(long from, long to, long logMillis, QueryCaller<Long> answer) {}
 
     public DeletionCount(
             ShardContext context,
@@ -47,14 +48,22 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
     }
 
     @Override
-    public void count(RetentionAgreement after, LongConsumer messages) {
-        context.lane().post(() -> {
-            var now = cluster.limits();
-            var question = new Question(
-                    startBy(now), startBy(after.limits(now)), after.smallestKnown(ComparedSetting.RETENTION), messages);
-            if (question.to <= question.from) messages.accept(0);
-            else step(question, queues.ranges().keySet().iterator(), 0);
-        });
+    public void count(RetentionAgreement after, QueryCaller<Long> messages) {
+        context.lane()
+                .post(() -> guard(messages, () -> {
+                    var now = cluster.limits();
+                    var question = new Question(
+                            startBy(now),
+                            startBy(after.limits(now)),
+                            after.smallestKnown(ComparedSetting.RETENTION),
+                            messages);
+                    if (question.to <= question.from) messages.accept(0L);
+                    else step(question, queues.ranges().keySet().iterator(), 0);
+                }));
+    }
+
+    private void guard(QueryCaller<Long> caller, Runnable step) {
+        if (!RequestGuard.outsideShards(context.lane()).run("retention preview", step)) caller.failed();
     }
 
     private long startBy(Retention.Limits limits) {
@@ -68,7 +77,8 @@ public final class DeletionCount implements DeletionForecasts.Forecast {
             long count = before;
             for (int i = 0; i < QUEUES_PER_STEP && left.hasNext(); i++) count += count(question, left.next());
             long counted = count;
-            if (left.hasNext()) context.lane().yieldThen(() -> step(question, left, counted));
+            if (left.hasNext())
+                context.lane().yieldThen(() -> guard(question.answer, () -> step(question, left, counted)));
             else question.answer.accept(counted);
         } catch (IOException e) {
             logger.warn("messages cannot be counted why={} broker={}", e.getMessage(), context.name());

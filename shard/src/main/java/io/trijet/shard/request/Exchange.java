@@ -32,9 +32,21 @@ public final class Exchange {
         this.again = again;
     }
 
-    /// Runs a step of this request. If it throws, the request is answered with an error (see `RequestGuard`).
-    public void guard(Runnable step) {
-        if (guard.run(request.command(), step) || isComplete || isFailed) return;
+    /// Runs a step of this request. If it throws, the request is answered with an error (see `RequestGuard`), and the
+    /// result is false.
+    public boolean guard(Runnable step) {
+        boolean isDone = guard.run(request.command(), step);
+        if (!isDone) fail();
+        return isDone;
+    }
+
+    /// Runs one step for several requests of a shard, at least one. If it throws, all of them fail.
+    public static void guardAll(List<Exchange> exchanges, Runnable step) {
+        if (!exchanges.getFirst().guard(step)) exchanges.forEach(Exchange::fail);
+    }
+
+    private void fail() {
+        if (isComplete || isFailed) return;
         isFailed = true;
         if (!answered) request.answer(RequestGuard.FAILED);
         else if (!request.isOneWay()) connection().close("an answer failed, and part of it may have been sent");

@@ -6,6 +6,7 @@ import io.trijet.environment.UntrustedStateError;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import java.io.UncheckedIOException;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /// Runs a step of a request so that an exception fails that request and not the node.
@@ -30,6 +31,13 @@ public final class RequestGuard {
     /// For steps that append only through a shard, which has a guard of its own. Any thread.
     public static RequestGuard outsideShards(Lane lane) {
         return new RequestGuard(lane, () -> 0);
+    }
+
+    /// Runs the steps of one request at once, on the caller's thread, and `whenFailed` after a step that threw.
+    public Executor stepsOf(Object request, Runnable whenFailed) {
+        return step -> {
+            if (!run(request, step)) whenFailed.run();
+        };
     }
 
     /// False if the step threw: then the caller answers the request. `request` names it in the log.

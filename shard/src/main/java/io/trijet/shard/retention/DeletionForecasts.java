@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.retention;
 
+import io.trijet.shard.request.QueryCaller;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongConsumer;
 
 /// For each shard of this node, what counts the messages that another retention would delete. Any thread.
 public final class DeletionForecasts {
     /// Counts for one shard. Any thread may ask; the answer comes on the shard's lane.
     public interface Forecast {
-        void count(RetentionAgreement after, LongConsumer messages);
+        void count(RetentionAgreement after, QueryCaller<Long> messages);
     }
 
     private final Map<String, Forecast> byShard = new ConcurrentHashMap<>();
