@@ -91,8 +91,9 @@ final class HttpApiPageTest {
             int compared = 0;
             for (; sections.find(); compared++) {
                 var path = sections.group(1);
-                var parameters =
-                        path.startsWith("/v1/log") || path.endsWith("extent") ? "?from=0&to=0&group=broker-a" : "";
+                var parameters = path.startsWith("/v1/log") || path.startsWith("/v1/backup/")
+                        ? "?from=0&to=0&group=broker-a"
+                        : "";
                 var uri = URI.create("http://" + config.listening().http() + path + parameters);
                 compare(path, client.get(uri, patience).json(), described(sections.group(2)));
             }
