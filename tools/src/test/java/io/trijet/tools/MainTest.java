@@ -77,7 +77,7 @@ final class MainTest {
     @ValueSource(strings = {"send", "consume", "topic list", "group list", "user secret", "acl allow"})
     void commands_that_ask_brokers_do_not_speak_of_the_lab(String command) {
         assertThat(run((command + " --help").split(" ", -1))).isEqualTo(ExitCode.DONE);
-        assertThat(out.toString()).contains("--namesrv", "--config").doesNotContainPattern("\\blab\\b|--url");
+        assertThat(out.toString()).contains("--namesrv", "--config", "--url").doesNotContainPattern("\\blab\\b");
     }
 
     @Test

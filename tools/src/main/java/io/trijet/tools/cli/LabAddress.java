@@ -17,7 +17,8 @@ public final class LabAddress {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "HTTP of a node, or of the lab of a checkout (default: http://127.0.0.1:8070, or TRIJET_URL)")
+            description =
+                    "HTTP address of the cluster, such as a node's (default: TRIJET_URL, or http://127.0.0.1:8070)")
     private Optional<String> named = Optional.empty();
 
     @Option(
