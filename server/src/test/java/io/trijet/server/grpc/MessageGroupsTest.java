@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
-import io.netty.channel.embedded.EmbeddedChannel;
 import io.trijet.environment.Address;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Message;
@@ -47,8 +46,8 @@ final class MessageGroupsTest {
                 queueIds.add(Integer.valueOf(frame.fields().get("e")));
             broker.handle(frame, connection, shard);
         };
-        var timer = new EmbeddedChannel().eventLoop();
-        calls = new BrokerCalls(requests, broker.access()::signed, broker.config()::shards, Limits.DEFAULT, timer);
+        calls = new BrokerCalls(
+                requests, broker.access()::signed, broker.config()::shards, Limits.DEFAULT, cluster.timer());
         var types = new TopicTypes(broker::catalog);
         var routes = new Routes(calls, types, List::of, () -> cluster.now().toNanos());
         producing = new Producing(
