@@ -33,6 +33,11 @@ final class Holder {
         return connection.equals(other.connection()) && group.equals(otherGroup);
     }
 
+    /// True if its connection has closed, and the same consumer calls on another one.
+    boolean isReplacedBy(Caller other, String otherGroup) {
+        return connection.isClosed() && !connection.equals(other.connection()) && group.equals(otherGroup);
+    }
+
     String group() {
         return group;
     }

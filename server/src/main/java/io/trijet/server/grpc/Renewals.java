@@ -60,9 +60,11 @@ final class Renewals {
         return known != null && known.orderly() ? HeldMessages.RENEWED_MILLIS : Receiving.GIVEN_MILLIS;
     }
 
-    /// The consumer asks a broker name for more messages.
+    /// The consumer asks a broker name for more messages. If it has come back on another connection, what may not have
+    /// reached it on the closed one is released at once.
     void asked(Caller caller, String group, String topic, String broker) {
         for (var holder : holdersOf(caller.client())) {
+            if (holder.isReplacedBy(caller, group)) releaseUnconfirmed(holder);
             if (!holder.isOf(caller, group)) continue;
             holder.received(caller, nanos());
             holder.messages().asked(topic, broker);
@@ -167,8 +169,11 @@ final class Renewals {
         long now = nanos();
         if (isMember) holder.seen(now);
         if (holder.isGone(now)) releaseAll(holder);
-        else if (isMember && holder.isLongClosed(now))
-            for (var message : holder.messages().takeUnconfirmed()) release(holder.caller(), message);
+        else if (isMember && holder.isLongClosed(now)) releaseUnconfirmed(holder);
+    }
+
+    private void releaseUnconfirmed(Holder holder) {
+        for (var message : holder.messages().takeUnconfirmed()) release(holder.caller(), message);
     }
 
     /// The attempt counts: a message that kills its consumers must reach the dead-letter queue.
