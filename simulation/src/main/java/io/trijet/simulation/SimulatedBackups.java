@@ -54,6 +54,7 @@ final class SimulatedBackups {
     /// Beginnings of the runs that promise no particular end.
     private final Set<Instant> unconfirmed = new HashSet<>();
 
+    private int directoryCount;
     private String lastFailure = "";
 
     SimulatedBackups(SimulatedCluster cluster, Consumer<Violation> violated) {
@@ -66,7 +67,7 @@ final class SimulatedBackups {
     }
 
     private void addDirectory() {
-        machines.add(new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("backup" + machines.size())));
+        machines.add(new SimulatedNode(world, new SimulatedNetwork(world), new NodeId("backup" + directoryCount++)));
     }
 
     /// Lets the world go on until about then, with backups if the plan has them.
@@ -85,7 +86,9 @@ final class SimulatedBackups {
 
     /// After the repair a backup must succeed. In half of the seeds an older one is enough.
     void finish() {
-        if (!isPlanned || (chance.nextBoolean() && !complete().isEmpty())) return;
+        if (!isPlanned) return;
+        if (cluster.theArchive().isPresent() && chance.nextBoolean()) backUpSlowly();
+        if (chance.nextBoolean() && !complete().isEmpty()) return;
         long endNanos = world.nanos() + LAST_BACKUP_NANOS;
         while (!backUp(new Links(endNanos, Integer.MAX_VALUE, false))) {
             world.runFor(RunPlan.SECOND);
@@ -94,6 +97,16 @@ final class SimulatedBackups {
                     && cluster.plan().mode() != ReplicationMode.RAFT) addDirectory();
             if (world.nanos() >= endNanos) throw new Demands.Unmet("a backup succeeds after healing", lastFailure);
         }
+    }
+
+    /// A first backup of a cluster that has many kept files: it archives and deletes while they are copied. If that
+    /// backup completes, it is the one to restore.
+    private void backUpSlowly() {
+        addDirectory();
+        var links = new Links(world.nanos() + LAST_BACKUP_NANOS, Integer.MAX_VALUE, false);
+        links.keptStallNanos = RESTORED_LOAD_NANOS;
+        if (backUp(links)) machines.subList(0, machines.size() - 1).clear();
+        addDirectory();
     }
 
     private boolean backUp(Links links) {
@@ -218,6 +231,9 @@ final class SimulatedBackups {
 
         private int requestsLeft;
 
+        /// The first request for a kept file takes so much longer.
+        long keptStallNanos;
+
         Links(long endNanos, int requests, boolean maybeSlow) {
             this.endNanos = endNanos;
             requestsLeft = requests;
@@ -228,6 +244,10 @@ final class SimulatedBackups {
         @Override
         public void travel(boolean isForKept) throws IOException {
             pause(chance.nextLong(isForKept ? keptDelayNanos : delayNanos));
+            if (isForKept) {
+                pause(keptStallNanos);
+                keptStallNanos = 0;
+            }
             if (--requestsLeft < 0) throw new IOException("the link is broken");
         }
 

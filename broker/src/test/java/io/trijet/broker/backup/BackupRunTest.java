@@ -70,6 +70,13 @@ class BackupRunTest {
     }
 
     @Test
+    void a_backup_from_a_replica_that_lags_goes_on_to_the_end_that_the_leader_confirms() throws Exception {
+        cluster.grow(20);
+        cluster.lagBy(15);
+        assertThat(backUp().shards().getFirst().end()).isEqualTo(20L * RECORD_BYTES);
+    }
+
+    @Test
     void the_next_backup_has_a_broker_name_that_the_cluster_got_since() throws Exception {
         cluster.grow(1);
         backUp();

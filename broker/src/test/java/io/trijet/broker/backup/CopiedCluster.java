@@ -28,6 +28,7 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
     private long term = 1;
     /// The term's first record is here.
     private long termStart;
+    private long lagBytes;
     private int readable = Integer.MAX_VALUE;
     private Runnable beforeRead = () -> {};
 
@@ -75,6 +76,11 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
         readable = reads;
     }
 
+    /// The node that is read reports a safe end that is so many records behind the leader's.
+    void lagBy(int records) {
+        lagBytes = (long) records * RECORD_BYTES;
+    }
+
     void beforeNextRead(Runnable change) {
         beforeRead = change;
     }
@@ -91,7 +97,7 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
 
     @Override
     public Extent extent(String group, long end) throws IOException {
-        long safeEnd = log.last().position();
+        long safeEnd = log.last().position() - lagBytes;
         if (safeEnd < end) throw new IOException("no node has position " + end);
         return new Extent(log.startPoint(), safeEnd, end > termStart ? term : term - 1);
     }
