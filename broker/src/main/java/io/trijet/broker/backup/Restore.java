@@ -106,7 +106,11 @@ public final class Restore implements NodeDirectory.Contents {
         var source = DataDirectory.shard(backup, number);
         var files = shard.kept().isPresent() ? shard.kept().get() : KeptBackup.numbersIn(source);
         try {
-            new KeptRestore(source, disk, MessageKeys::read).write(files, start, shard.end());
+            var kept = new KeptRestore(source, disk, MessageKeys::read);
+            kept.write(files, start, shard.end());
+            if (kept.needsArchive())
+                progress.note("the oldest messages of " + shard.name()
+                        + " are in the archive only: set 'archive' as in the old cluster to read them");
         } catch (KeptBackup.DamagedFileException e) {
             throw new IOException(
                     "the backup of " + shard.name() + " is damaged (" + e.getMessage() + "): use another backup", e);

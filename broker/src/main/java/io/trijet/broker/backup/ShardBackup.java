@@ -74,8 +74,9 @@ final class ShardBackup {
 
     private BackupManifest.Shard done(long start, OptionalLong state, List<Long> keptFiles) throws IOException {
         if (!isConfirmed)
-            progress.note("no leader has confirmed the end of " + shard
-                    + ": the backup has what the node had, which may not be all");
+            progress.note(
+                    "no leader has confirmed the end of " + shard
+                            + ": the backup has what the node had, which may not be all; leaders confirm it after 'trijet upgrade --finish', unless --without-leader is given");
         log.force();
         var last = log.last();
         return new BackupManifest.Shard(shard, start, last.position(), last.term(), state, Optional.of(keptFiles));

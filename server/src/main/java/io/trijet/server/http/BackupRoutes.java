@@ -132,7 +132,12 @@ final class BackupRoutes {
                         .put(piece.bytes().asByteBuffer())
                         .array();
             case KeptAnswer.Whole(long end) when end >= ask.until() -> new byte[0];
-            case KeptAnswer.Whole _ -> throw Problem.notYet();
+            case KeptAnswer.Whole _ ->
+                throw new Problem(
+                        503,
+                        "Not ready",
+                        "the node is still writing, repairing or fetching the kept files that come next",
+                        "try again in a moment");
             case KeptAnswer.Unknown _ ->
                 throw new Problem(
                         410, "Deleted", "the last message that is kept there is not kept here", "ask without 'record'");

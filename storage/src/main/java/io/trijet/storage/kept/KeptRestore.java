@@ -19,6 +19,7 @@ public final class KeptRestore {
     private final Disk backup;
     private final Disk target;
     private final KeyReader keyReader;
+    private boolean needsArchive;
 
     /// A message of a kept file.
     private record Message(QueueKey queue, long queueOffset, QueueEntry entry) {}
@@ -28,6 +29,11 @@ public final class KeptRestore {
         this.backup = backup;
         this.target = shard.directory(KeptBackup.DIRECTORY);
         this.keyReader = keyReader;
+    }
+
+    /// True if a file that was written has its messages in the archive only.
+    public boolean needsArchive() {
+        return needsArchive;
     }
 
     /// Replaces what the shard has by those of these files that its log `[start, end)` needs. Durable on return. A
@@ -41,6 +47,7 @@ public final class KeptRestore {
             if (!KeptBackup.isSound(source, file)) throw new KeptBackup.DamagedFileException(file.name(), "is damaged");
             if (file.to() <= end) copy(source, file.name());
             else copyBelow(file, start);
+            needsArchive |= file.isArchived();
         }
         target.forceNames();
     }
