@@ -123,7 +123,6 @@ enum Situation {
     /// A replica let go of messages that the archive has, and they were read from there.
     MESSAGES_ARCHIVED(StorageMetric.ARCHIVED_FILES_REPLACED),
     ARCHIVE_READ(StorageMetric.ARCHIVE_BYTES_FETCHED),
-    ARCHIVE_OBJECT_DELETED(BrokerMetric.ARCHIVE_FILES_DELETED),
     ARCHIVE_FAILED(BrokerMetric.ARCHIVE_STORES_FAILED),
     /// A new replica got what others keep besides their logs.
     KEPT_MESSAGES_TAKEN(In.SYNC_AND_RAFT, ReplicationMetric.KEPT_FILES_TAKEN),
