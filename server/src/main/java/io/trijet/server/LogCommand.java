@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server;
 
+import io.trijet.broker.backup.BackupManifest;
 import io.trijet.environment.Disk;
 import io.trijet.replication.mode.ReplicationFactory;
 import io.trijet.server.backup.LogThreads;
@@ -13,11 +14,14 @@ import io.trijet.storage.DataDirectory.Identity;
 import io.trijet.storage.LogInspection;
 import io.trijet.storage.LogInspection.Entry;
 import io.trijet.storage.LogInspection.Report;
+import io.trijet.storage.kept.KeptBackup;
+import io.trijet.storage.kept.KeptInspection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -140,14 +144,21 @@ final class LogCommand {
 
     @Command(
             name = "verify",
-            description = "Checks every record; exit code 1 if one below the durable mark is damaged.",
+            description =
+                    "Checks every record and kept file; exit code 1 if a file, or a record below the durable mark, is damaged.",
             mixinStandardHelpOptions = true)
     int verify(@Mixin Which which, @Mixin Format format) throws ConfigException, IOException {
         var place = which.place();
         var report = LogInspection.verify(place.shard(), place.identity().segmentBytes());
+        var kept = KeptInspection.verify(place.shard(), keptFiles(place, which.shard));
+        boolean isSound = report.isSound() && kept.damage().isEmpty();
         if (format.output == Output.json) {
-            System.out.println(JSON.writeValueAsString(page(place.identity(), report)));
-            return report.isSound() ? Exit.DONE : Exit.NO;
+            var page = page(place.identity(), report);
+            page.put("sound", isSound);
+            page.put("keptFiles", kept.fileCount());
+            page.put("keptDamage", kept.damage());
+            System.out.println(JSON.writeValueAsString(page));
+            return isSound ? Exit.DONE : Exit.NO;
         }
         System.out.println("node        " + place.identity().node() + " of cluster id "
                 + place.identity().clusterId() + ", mode " + place.identity().mode());
@@ -155,7 +166,18 @@ final class LogCommand {
                 + report.end().position() + ", durable to " + report.mark().position());
         System.out.println("records     " + counts(report));
         System.out.println("terms       " + terms(report));
-        return conclude(report, true);
+        if (kept.fileCount() > 0) System.out.println("kept files  " + kept.fileCount());
+        kept.damage().forEach(fault -> System.out.println("DAMAGED     " + fault));
+        conclude(report, isSound || !report.isSound());
+        return isSound ? Exit.DONE : Exit.NO;
+    }
+
+    /// Of a backup those that its manifest names, so that a missing one is noticed; else those that are there.
+    private static List<Long> keptFiles(Place place, int shard) throws IOException {
+        var named = BackupManifest.read(place.root())
+                .filter(manifest -> shard < manifest.shards().size())
+                .flatMap(manifest -> manifest.shards().get(shard).kept());
+        return named.isPresent() ? named.get() : KeptBackup.numbersIn(place.shard());
     }
 
     private static String counts(Report report) {

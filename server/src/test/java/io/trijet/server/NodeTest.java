@@ -253,6 +253,13 @@ class NodeTest {
         assertThat(printed(Exit.NO, "log", "rebuild", data)).contains("DAMAGED");
 
         flipByteOf("uhe message itself");
+        var kept = Files.writeString(directory.resolve("data/group-0/kept/00000000000000000007"), "no kept file");
+        assertThat(printed(Exit.NO, "log", "verify", data))
+                .contains("DAMAGED     the file kept/00000000000000000007 is damaged")
+                .doesNotContain("sound");
+        assertThat(printed(Exit.NO, "log", "verify", data, "-o", "json")).contains("\"sound\":false");
+        Files.delete(kept);
+
         assertThat(printed(Exit.DONE, "log", "rebuild", data)).contains("the next start rebuilds them");
         launch();
         try (var socket = connect("broker-listen")) {

@@ -18,6 +18,7 @@ import io.trijet.storage.kept.KeptAnswer;
 import io.trijet.storage.kept.KeptAsk;
 import io.trijet.storage.kept.KeptBackup;
 import io.trijet.storage.kept.KeptExchange;
+import io.trijet.storage.kept.KeptInspection;
 import io.trijet.storage.kept.KeptMessages;
 import io.trijet.storage.kept.KeptRestore;
 import io.trijet.storage.kept.KeyReader;
@@ -238,6 +239,22 @@ final class KeptBackupTest {
         assertThatThrownBy(() -> restore(complete, 8192, 10_240)).hasMessage("the file kept/" + first + " is damaged");
         backup.directory("kept").delete(first);
         assertThatThrownBy(() -> restore(complete, 8192, 10_240)).hasMessage("the file kept/" + first + " is missing");
+    }
+
+    @Test
+    void an_inspection_names_each_file_that_is_damaged_or_missing() throws Exception {
+        keep(node, 20, 8192);
+        var complete = backUp(List.of(), 8192);
+        var first = files(backup).firstKey();
+        var last = files(backup).lastKey();
+        assertThat(KeptInspection.verify(backup, complete))
+                .isEqualTo(new KeptInspection.Report(complete.size(), List.of()));
+
+        backup.directory("kept").rot(first, 700, 1);
+        backup.directory("kept").delete(last);
+
+        assertThat(KeptInspection.verify(backup, complete).damage())
+                .containsExactly("the file kept/" + first + " is damaged", "the file kept/" + last + " is missing");
     }
 
     @Test

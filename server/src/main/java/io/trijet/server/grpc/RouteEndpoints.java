@@ -31,8 +31,7 @@ final class RouteEndpoints {
     }
 
     /// The Java client shuffles a list, but opens one more connection for each order in which it gets it. So it gets
-    /// the
-    /// same order from every node.
+    /// the same order from every node.
     private static List<Address> inOrder(List<Address> nodes, Language language) {
         return language == Language.JAVA
                 ? nodes.stream().sorted(Comparator.comparing(Address::toString)).toList()

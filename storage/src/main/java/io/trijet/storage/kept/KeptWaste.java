@@ -12,8 +12,7 @@ final class KeptWaste {
     static final int NEIGHBOURS = 8;
 
     /// Size of a file's records, and of the messages in it that are served. Not `isInOrder`: it has no index of keys,
-    /// or
-    /// parts that another file has.
+    /// or parts that another file has.
     record Load(long dataBytes, long servedBytes, boolean isInOrder) {
         /// Of a file that is damaged, or whose records are in the archive: it stays as it is.
         static final Load UNTOUCHED = new Load(Long.MAX_VALUE, Long.MAX_VALUE, true);
