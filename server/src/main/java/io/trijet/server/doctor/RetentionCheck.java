@@ -15,12 +15,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /// Finds nodes that differ in the settings that delete messages. It asks this machine's node what it knows of all
 /// nodes, and compares the file with the nodes on other machines, which also works before the first start.
 final class RetentionCheck {
     private static final String SUBJECT = "retention";
     private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private static final Set<Integer> DENIALS = Set.of(401, 403);
 
     private RetentionCheck() {}
 
@@ -29,11 +33,13 @@ final class RetentionCheck {
         var self = config.node().self().name();
         NodeUrl.ofMembers(config).forEach((node, url) -> {
             if (!node.equals(self))
-                ask(url, "/v1/config", NodeSettings.class)
-                        .ifPresent(
-                                other -> findings.addAll(compare(config.node().live(), other)));
+                findings.addAll(ask(
+                        url,
+                        "/v1/config",
+                        NodeSettings.class,
+                        other -> compare(config.node().live(), other)));
             else if (isRunning)
-                ask(url, "/v1/replication", NodeAccount.class).ifPresent(own -> findings.addAll(reported(own)));
+                findings.addAll(ask(url, "/v1/replication", NodeAccount.class, RetentionCheck::reported));
         });
         return findings;
     }
@@ -78,12 +84,17 @@ final class RetentionCheck {
         return value.isEmpty() ? "not set" : value;
     }
 
-    /// Empty if the node does not answer, which `MemberCheck` reports, or rejects the request.
-    private static <T> Optional<T> ask(String url, String path, Class<T> type) {
+    /// Nothing if the node does not answer, which `MemberCheck` reports.
+    static <T> List<Finding> ask(String url, String path, Class<T> type, Function<T, List<Finding>> judge) {
         try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
-            return Optional.of(node.get(path).read(type));
+            var answer = node.get(path);
+            if (!DENIALS.contains(answer.status())) return judge.apply(answer.read(type));
+            return List.of(Finding.warning(
+                    SUBJECT,
+                    "not compared: " + url + " does not show its settings to this caller",
+                    "set TRIJET_CREDENTIALS, or look at the warnings of 'trijet status'"));
         } catch (IOException _) {
-            return Optional.empty();
+            return List.of();
         }
     }
 }

@@ -3,6 +3,7 @@ package io.trijet.server.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.trijet.api.answer.NodeSettings;
 import io.trijet.broker.forming.StoredNodes;
 import io.trijet.server.FreePort;
@@ -12,6 +13,7 @@ import io.trijet.server.doctor.Finding.Verdict;
 import io.trijet.watchdog.LivenessSocket;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -99,6 +101,23 @@ class ExaminationTest {
                 .containsExactly(
                         "retention is 3d in this file and 30d on n1",
                         "archive is not set in this file and s3://audits on n1");
+    }
+
+    @Test
+    void a_node_that_hides_its_settings_does_not_pass_as_equal() throws IOException {
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(401, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            var url = "http://127.0.0.1:" + server.getAddress().getPort();
+            var findings = RetentionCheck.ask(url, "/v1/config", NodeSettings.class, _ -> List.of());
+            assertThat(of(findings, Verdict.WARNING)).singleElement().asString().contains("not compared", url);
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test
