@@ -55,6 +55,15 @@ public final class HttpApi implements AutoCloseable {
         return AnswerJson.read(post(path, body, patience), type);
     }
 
+    /// Empty if the server does not have this route, as one of an earlier version may not.
+    <T> Optional<T> postIfKnown(String path, Object body, Class<T> type, Duration patience)
+            throws Failure, InterruptedException {
+        var uri = uri(path);
+        var text = AnswerJson.text(body);
+        var answer = answer(() -> client.post(uri, text, patience));
+        return answer.status() == 404 ? Optional.empty() : Optional.of(AnswerJson.read(json(answer), type));
+    }
+
     JsonNode post(String path, Object body, Duration patience) throws Failure, InterruptedException {
         var uri = uri(path);
         var text = AnswerJson.text(body);

@@ -2,6 +2,7 @@
 package io.trijet.tools.cli;
 
 import io.trijet.api.answer.DeletionPreview;
+import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -29,15 +31,22 @@ final class SettingsWarnings {
         if (keys.stream().noneMatch(key -> DELETING.contains(key.toLowerCase(Locale.ROOT)))) return List.of();
         var previews = new ArrayList<DeletionPreview>();
         for (var node : nodes.all(nodes.lab())) {
-            try (var api = new HttpApi(node.http())) {
-                previews.add(api.post("/v1/config/preview", request, DeletionPreview.class, PATIENCE));
-            } catch (Failure _) {
-                // The node is down or of an older version. If the request is wrong, the change itself says so.
-                continue;
-            }
+            var preview = preview(node.http(), request);
+            if (preview.isEmpty()) continue;
+            previews.add(preview.get());
             if (previews.getFirst().shortened().isEmpty() || uncounted(previews).isEmpty()) break;
         }
         return of(previews);
+    }
+
+    /// Empty if the node is down or of an earlier version. Fails if it rejects the request as wrong.
+    static Optional<DeletionPreview> preview(String url, Map<String, ?> request) throws Failure, InterruptedException {
+        try (var api = new HttpApi(url)) {
+            return api.postIfKnown("/v1/config/preview", request, DeletionPreview.class, PATIENCE);
+        } catch (Failure e) {
+            if (e.code() == ExitCode.USAGE) throw e;
+            return Optional.empty();
+        }
     }
 
     static List<String> of(List<DeletionPreview> previews) {

@@ -2,11 +2,19 @@
 package io.trijet.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import io.trijet.api.answer.DeletionPreview;
 import io.trijet.api.answer.DeletionPreview.Count;
 import io.trijet.api.answer.DeletionPreview.Shortened;
+import io.trijet.tools.exit.Failure;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class SettingsWarningsTest {
@@ -32,6 +40,35 @@ final class SettingsWarningsTest {
                 .asString()
                 .endsWith("an unknown number on broker-b");
         assertThat(SettingsWarnings.of(List.of())).singleElement().asString().startsWith("no node could say");
+    }
+
+    @Test
+    void a_wrong_value_is_rejected_before_any_warning() {
+        assertThatThrownBy(() -> previewAt(400, "retention needs a unit"))
+                .isInstanceOf(Failure.class)
+                .hasMessage("retention needs a unit");
+    }
+
+    @Test
+    void a_node_of_an_earlier_version_has_no_preview() throws Exception {
+        assertThat(previewAt(404, "no such page")).isEmpty();
+    }
+
+    private static Optional<DeletionPreview> previewAt(int status, String detail) throws Exception {
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            var body = ("{\"detail\":\"" + detail + "\"}").getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(status, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+        try {
+            var url = "http://127.0.0.1:" + server.getAddress().getPort();
+            return SettingsWarnings.preview(url, Map.of("set", Map.of("retention", "48")));
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test
