@@ -8,7 +8,7 @@ export function clusterState({ node, members, groups, warnings }: Members): { le
   const leaderless = groups.filter(({ leader }) => leader === null);
   if (leaderless.length > 0) {
     const names = leaderless.map(({ group }) => group).join(', ');
-    return { level: 'down', word: 'No leader', text: `${names}: messages can be neither sent nor read until a majority of the nodes reach each other.` };
+    return { level: 'down', word: 'No leader', text: `${names}: messages can be neither sent nor read until a majority of the replicas reach each other.` };
   }
   const refusals = members.flatMap((member) => member.refusals.map((why) => `${member.node}: ${why}`));
   if (refusals.length > 0) return { level: 'degraded', word: 'Refuses messages', text: `${refusals.join('. ')}.` };

@@ -3,7 +3,7 @@ import type { Happening, HappeningKind } from '../contract/types';
 
 /** What a kind of event means, for who sees it for the first time. The event's own sentence says what happened. */
 const MEANINGS: Record<HappeningKind, string> = {
-  elected: 'A majority of the nodes voted for it in this term. A node votes once per term, and only for one whose log is at least as long as its own.',
+  elected: 'A majority of the replicas voted for it in this term. A node votes once per term, and only for one whose log is at least as long as its own.',
   'stepped-down': 'It heard of a higher term, transferred leadership, or lost its majority: it acknowledges nothing more.',
   voted: 'It gave its one vote of this term. The vote was on its disk before it was sent, so that it does not vote twice after a crash.',
   safe: 'The first record of the new term is on the disks of a majority. Everything before it is safe too, and sends are acknowledged again.',

@@ -80,7 +80,7 @@ function cutOff(scene: Scene): Seen {
       { what: 'written, and not acknowledged', value: tail === null ? 'not told' : bytes(tail) },
       { what: 'leader now', value: `${group?.leader ?? 'none'} in term ${group?.term ?? '?'}` },
     ],
-    sentence: tail === null ? '' : `${leader} had ${bytes(tail)} in its log that were not known to be on a majority of the nodes.`,
+    sentence: tail === null ? '' : `${leader} had ${bytes(tail)} in its log that were not known to be on a majority of the replicas.`,
     events: events(scene),
   };
 }
