@@ -11,6 +11,7 @@ import io.trijet.replication.state.TwoSlotFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -66,11 +67,10 @@ public final class NodeClock implements Clock {
         var goesOn = memory.flatMap(before -> before.choice(own, nanos));
         isKnown = goesOn.isPresent();
         isCompared = isKnown;
-        time = goesOn.map(choice -> TimeInUse.known(choice, nanos))
-                .orElseGet(() -> TimeInUse.begin(
-                        memory.map(ClockMemory::observed).orElseGet(() -> ObservedTime.whole(wall.wallMillis())),
-                        own,
-                        nanos));
+        var before = memory.map(ClockMemory::observed).orElseGet(() -> ObservedTime.whole(wall.wallMillis()));
+        boolean wasKnown = memory.map(ClockMemory::isKnown).orElse(true);
+        time = goesOn.map(choice -> TimeInUse.known(choice, before.gaps(), nanos))
+                .orElseGet(() -> TimeInUse.begin(before, wasKnown, own, nanos));
         saved = memory();
     }
 
@@ -84,7 +84,7 @@ public final class NodeClock implements Clock {
         if (storeMillis <= newestStoredMillis) return;
         newestStoredMillis = storeMillis;
         long nanos = wall.nanos();
-        time = TimeInUse.begin(ObservedTime.whole(storeMillis), ownOrigin(nanos), nanos);
+        time = TimeInUse.begin(ObservedTime.whole(storeMillis), true, ownOrigin(nanos), nanos);
     }
 
     /// The environment with this clock.
@@ -124,7 +124,7 @@ public final class NodeClock implements Clock {
         long before = time.choice().used();
         var seen = new ClockRule.Seen(own, right, isKnown, time.certainOrigin(nanos), nanos);
         var choice = ClockRule.next(time.choice(), seen);
-        time = right.isPresent() ? TimeInUse.known(choice, nanos) : time.with(choice);
+        time = right.isPresent() ? time.agreed(choice, isKnown, nanos) : time.with(choice);
         isAgreed = agreed.isPresent();
         isKnown = right.isPresent() || (isKnown && ClockRule.isNear(choice.used(), before));
         if (isKnown || exchange.haveAllAnswered()) isCompared = true;
@@ -157,13 +157,13 @@ public final class NodeClock implements Clock {
         long nanos = wall.nanos();
         var now = time;
         return ClockWarning.of(
-                wall.wallMillis(), now.millisAt(nanos), now.observedAt(nanos).gapMillis(), isAgreed);
+                wall.wallMillis(), now.millisAt(nanos), now.unconfirmedAt(nanos).gapMillis(), isAgreed);
     }
 
     private void warn() {
         long nanos = wall.nanos();
         gauge(ReplicationMetric.CLOCK_APART, Math.abs(wall.wallMillis() - time.millisAt(nanos)));
-        gauge(ReplicationMetric.CLOCK_UNCONFIRMED, time.observedAt(nanos).gapMillis());
+        gauge(ReplicationMetric.CLOCK_UNCONFIRMED, time.unconfirmedAt(nanos).gapMillis());
         var now = warning();
         if (now.kind() == warned) return;
         if (now.kind() == ClockWarning.Kind.NONE) LOG.info("the clock is trusted again");
@@ -192,7 +192,7 @@ public final class NodeClock implements Clock {
                 refusal.accept(trouble());
                 return;
             }
-            time = TimeInUse.known(ClockRule.Choice.of(own, own, nanos), nanos);
+            time = TimeInUse.known(ClockRule.Choice.of(own, own, nanos), List.of(), nanos);
             isKnown = true;
             save();
             warn();

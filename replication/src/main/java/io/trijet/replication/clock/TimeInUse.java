@@ -1,41 +1,65 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.clock;
 
+import java.util.List;
+import java.util.OptionalLong;
+
 /// The time by which a node goes, as a pace of its monotonic clock, and how much of it the node has observed.
 ///
 /// `before` is what was observed until `sinceNanos`: the start of this process, or the last time that all was known.
-record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos) {
+/// `trustedOrigin` is present if `before` ends at a time that was known: the origin of the time that followed it. Then
+/// the gaps of `before` are no longer in question. They stay because they follow dates that nobody confirmed.
+record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, OptionalLong trustedOrigin) {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     static long originOf(long millis, long nanos) {
         return millis - nanos / NANOS_PER_MILLI;
     }
 
-    /// A process begins, whose data directory was in use until `before`.
-    static TimeInUse begin(ObservedTime before, long ownOrigin, long nanos) {
+    /// A process begins, whose data directory was in use until `before`. `wasKnown`: at a time that was known.
+    static TimeInUse begin(ObservedTime before, boolean wasKnown, long ownOrigin, long nanos) {
         long stored = originOf(before.untilMillis(), nanos);
-        return new TimeInUse(ClockRule.first(ownOrigin, stored, stored - before.gapMillis(), nanos), before, nanos);
+        var choice = ClockRule.first(ownOrigin, stored, wasKnown ? stored : stored - before.gapMillis(), nanos);
+        return new TimeInUse(choice, before, nanos, wasKnown ? OptionalLong.of(choice.used()) : OptionalLong.empty());
     }
 
     long millisAt(long nanos) {
         return choice.used() + nanos / NANOS_PER_MILLI;
     }
 
+    /// With all gaps: for ages.
     ObservedTime observedAt(long nanos) {
         return before.resumedAt(millisAt(sinceNanos)).until(millisAt(nanos));
     }
 
+    /// With the gaps since the time was last known.
+    ObservedTime unconfirmedAt(long nanos) {
+        var open = trustedOrigin.isPresent() ? ObservedTime.whole(before.untilMillis()) : before;
+        return open.resumedAt(millisAt(sinceNanos)).until(millisAt(nanos));
+    }
+
     /// The origin of a time that has certainly come at `nanos`.
     long certainOrigin(long nanos) {
-        return originOf(observedAt(nanos).certainMillis(), nanos);
+        return originOf(unconfirmedAt(nanos).certainMillis(), nanos);
     }
 
     TimeInUse with(ClockRule.Choice next) {
-        return new TimeInUse(next, before, sinceNanos);
+        return new TimeInUse(next, before, sinceNanos, trustedOrigin);
     }
 
-    /// The members, or an operator, say that this is the time: all that passed by it did.
-    static TimeInUse known(ClockRule.Choice choice, long nanos) {
-        return new TimeInUse(choice, ObservedTime.whole(choice.used() + nanos / NANOS_PER_MILLI), nanos);
+    /// The members say that this is the time. That confirms an outage that began at a known time. A gap stays if a
+    /// clock that was behind, or may have been, dated anything before it. `isKnown`: the time in use was known.
+    TimeInUse agreed(ClockRule.Choice next, boolean isKnown, long nanos) {
+        boolean wasRight = isKnown
+                || (trustedOrigin.isPresent()
+                        && next.used() - trustedOrigin.getAsLong() <= ClockAgreement.TOLERANCE_MILLIS);
+        return known(next, (wasRight ? before : with(next).observedAt(nanos)).gaps(), nanos);
+    }
+
+    /// This is the time, and all that passed by it did, but for the `lasting` gaps.
+    static TimeInUse known(ClockRule.Choice choice, List<ObservedTime.Gap> lasting, long nanos) {
+        long millis = choice.used() + nanos / NANOS_PER_MILLI;
+        var observed = new ObservedTime(millis, lasting).resumedAt(millis);
+        return new TimeInUse(choice, observed, nanos, OptionalLong.of(choice.used()));
     }
 }

@@ -144,6 +144,63 @@ final class NodeClockTest {
     }
 
     @Test
+    void what_a_clock_that_was_behind_has_dated_is_not_old_after_a_start_with_the_right_time() {
+        var machine = machine();
+        machine.clock().setWall(-100 * DAY_MILLIS);
+        long stored = start(machine, 2).wallMillis();
+        var other = start(machine(), 2);
+        world.runFor(60 * SECOND);
+        machine.kill();
+        machine.clock().setWall(0);
+
+        var clock = start(machine, 2);
+        world.runFor(3 * SECOND);
+        assertThat(clock.wallMillis()).isCloseTo(other.wallMillis(), within(200L));
+        assertThat(clock.ageMillis(stored)).isBetween(30_000L, 2 * MINUTE_MILLIS);
+        assertThat(clock.trouble()).as("the time is agreed on").isEmpty();
+
+        machine.kill();
+        clock = start(machine, 2);
+        world.runFor(3 * SECOND);
+        assertThat(clock.ageMillis(stored)).as("after another start").isLessThan(2 * MINUTE_MILLIS);
+        assertThat(clock.trouble()).isEmpty();
+    }
+
+    @Test
+    void what_a_clock_that_was_behind_has_dated_is_not_old_once_it_is_put_right() {
+        var machine = machine();
+        machine.clock().setWall(-100 * DAY_MILLIS);
+        var clock = start(machine, 2);
+        var other = start(machine(), 2);
+        long stored = clock.wallMillis();
+        world.runFor(60 * SECOND);
+
+        machine.clock().setWall(0);
+        world.runFor(5 * SECOND);
+
+        assertThat(clock.wallMillis()).isCloseTo(other.wallMillis(), within(200L));
+        assertThat(clock.ageMillis(stored)).isBetween(MINUTE_MILLIS, 2 * MINUTE_MILLIS);
+    }
+
+    @Test
+    void an_outage_between_two_agreed_times_counts() {
+        var both = List.of(machine(), machine());
+        long stored = start(both.getFirst(), 2).wallMillis();
+        start(both.getLast(), 2);
+        world.runFor(3 * SECOND);
+        for (var machine : both) {
+            machine.kill();
+            machine.clock().setWall(100 * DAY_MILLIS);
+        }
+
+        var clock = start(both.getFirst(), 2);
+        start(both.getLast(), 2);
+        world.runFor(3 * SECOND);
+
+        assertThat(clock.ageMillis(stored)).isGreaterThan(100 * DAY_MILLIS);
+    }
+
+    @Test
     void a_node_whose_data_an_earlier_version_used_goes_on_from_the_newest_message() {
         var machine = machine();
         long stored = machine.clock().wallMillis();
