@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.api.remoting.RemotingClient;
+import io.trijet.environment.Address;
 import io.trijet.protocol.text.PlainLine;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.OwnCredentials;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -23,6 +28,7 @@ import picocli.CommandLine.Option;
         description = "Reads messages through the official client and remembers how far, as group GROUP.")
 public final class ConsumeCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 500;
+    private static final Duration CONNECT = Duration.ofSeconds(3);
     private static final int SHOWN_CHARS = 120;
 
     @Mixin
@@ -67,9 +73,10 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure {
-        Connections.parseNameServers(context.cluster().nameServers());
+        var nameServers =
+                reachable(Connections.parseNameServers(context.cluster().nameServers()));
         var consumer = new DefaultLitePullConsumer(group, OwnCredentials.hook());
-        consumer.setNamesrvAddr(context.cluster().nameServers());
+        consumer.setNamesrvAddr(nameServers);
         consumer.setConsumeFromWhere(
                 fromLast ? ConsumeFromWhere.CONSUME_FROM_LAST_OFFSET : ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         try {
@@ -78,12 +85,30 @@ public final class ConsumeCommand implements Callable<Integer> {
             long seen = readAll(consumer).count();
             context.output.tell("read " + seen + " messages");
             return count > 0 && seen < count ? ExitCode.NO : ExitCode.DONE;
-        } catch (MQClientException e) {
+        } catch (MQClientException | IllegalStateException e) {
             throw new Failure(
                     ExitCode.UNREACHABLE, "the client does not start: " + e.getMessage(), "check --namesrv", e);
         } finally {
             consumer.shutdown();
         }
+    }
+
+    /// Those that take a connection now. At its start the client asks one at random, and gives up if that is down.
+    static String reachable(List<Address> nameServers) throws Failure {
+        var found = new StringJoiner(";");
+        var reasons = new StringJoiner("; ");
+        for (var address : nameServers) {
+            try (var _ = RemotingClient.connect(address, CONNECT, OwnCredentials.identity())) {
+                found.add(address.toString());
+            } catch (IOException e) {
+                reasons.add(address + ": " + e.getMessage());
+            }
+        }
+        if (found.length() > 0) return found.toString();
+        throw new Failure(
+                ExitCode.UNREACHABLE,
+                "no name server answers (" + reasons + ")",
+                "start a cluster (in a checkout: ./trijet up), or name it with --namesrv");
     }
 
     private ReadMessages readAll(DefaultLitePullConsumer consumer) {
