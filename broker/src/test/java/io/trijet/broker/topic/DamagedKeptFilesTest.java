@@ -144,6 +144,20 @@ final class DamagedKeptFilesTest {
     }
 
     @Test
+    void a_new_replica_reports_damage_that_came_from_every_member_before_anybody_reads() {
+        var cluster = new Cluster(ReplicationMode.RAFT, 3);
+        cluster.rot(0, 2);
+        cluster.rot(2, 2);
+
+        cluster.world.node(1).replaceDisk();
+        cluster.world.world.runFor(20 * SECOND);
+
+        assertThat(cluster.view(1).damage())
+                .singleElement()
+                .matches(range -> range.why().startsWith("it came damaged from every member"));
+    }
+
+    @Test
     void what_no_replica_has_is_reported_and_asked_for_less_and_less_often() {
         var cluster = new Cluster(ReplicationMode.SYNC, 2);
         for (int node = 0; node < 2; node++) cluster.rot(node, 2);
