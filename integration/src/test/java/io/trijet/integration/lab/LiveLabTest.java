@@ -4,6 +4,7 @@ package io.trijet.integration.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.trijet.environment.Address;
 import io.trijet.harness.machine.Prerequisite;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.cluster.TestCluster;
@@ -60,6 +61,18 @@ final class LiveLabTest {
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> curl.post("/v1/verify", ""), answer -> answer.status() == 200)
                 .body();
+    }
+
+    /// Until a node notices that it is cut off it gives out routes to itself, and takes sends that then time out.
+    private void awaitClientsRefusedBy(String name) throws Exception {
+        var address = node(curl.page("/v1/cluster"), name).path("http").asString("");
+        try (var own = new Curl(Address.parse(address).port())) {
+            Awaitility.await(name + " refuses clients")
+                    .atMost(TestCluster.PATIENCE)
+                    .until(
+                            () -> own.ask("/health/ready").body().toString(),
+                            page -> page.contains("clients are refused"));
+        }
     }
 
     private static String level(JsonNode state) {
@@ -244,8 +257,9 @@ final class LiveLabTest {
         assertThat(node(cut, old).path("answers").asBoolean()).isTrue();
         assertThat(cut.path("lastFailover").path("cause").asString(""))
                 .isEqualTo(old + " is cut off from the other members");
-        assertThat(curl.level14("sendMessage?count=100").path("acknowledged").asLong())
-                .isEqualTo(100);
+        awaitClientsRefusedBy(old);
+        var sent = curl.level14("sendMessage?count=100");
+        assertThat(sent.path("acknowledged").asLong()).as(sent.toString()).isEqualTo(100);
         var id = fault.body().path("id").asString("");
         assertThat(curl.delete("/v1/faults/" + id).body().path("healed").asInt())
                 .isEqualTo(1);
