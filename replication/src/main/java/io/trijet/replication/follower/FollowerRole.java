@@ -135,6 +135,11 @@ public final class FollowerRole implements ReplicaRole {
         return following;
     }
 
+    /// True if that member is about to lead, and takes its log from this one.
+    public boolean donatesTo(NodeId member) {
+        return donation != null && donation.to().equals(member);
+    }
+
     private void donate(Donate donate) {
         // One that leads needs no tail any more: this request is late.
         boolean isLate = receiver != null || donate.link() <= donatedLink;

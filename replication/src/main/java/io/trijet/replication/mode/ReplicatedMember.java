@@ -6,6 +6,7 @@ import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
+import io.trijet.replication.Leadership;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.Membership;
 import io.trijet.replication.Replication;
@@ -14,6 +15,7 @@ import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.detector.FailureDetector;
+import io.trijet.replication.follower.FollowerRole;
 import io.trijet.replication.leader.LeaderRole;
 import io.trijet.replication.log.AppendDrain;
 import io.trijet.replication.log.ReplicatedLog;
@@ -227,7 +229,7 @@ abstract class ReplicatedMember
                 case ConfigurationReport report -> onVotersTold(report.configuration());
                 case FetchRange ask -> repair.asked(from, ask);
                 case Range range -> repair.received(from, range);
-                case FetchKept ask -> kept.asked(from, ask);
+                case FetchKept ask -> kept.asked(from, ask, isSourceOf(from));
                 case Kept answer -> kept.received(answer);
                 case Unsound unsound -> local.log().suspect(unsound.position());
                 case Election _, ToFollower _, ToLeader _, Takeover _ -> onMessage(from, message);
@@ -414,6 +416,11 @@ abstract class ReplicatedMember
         local.onAppended();
         long deadline = clock.nanos() + config.pace().drain().toNanos();
         drain = Optional.of(new AppendDrain(local, deadline, this::isShipped, whenDrained));
+    }
+
+    private boolean isSourceOf(NodeId member) {
+        return leadership() instanceof Leadership.Leading
+                || (role() instanceof FollowerRole following && following.donatesTo(member));
     }
 
     private boolean isShipped() {

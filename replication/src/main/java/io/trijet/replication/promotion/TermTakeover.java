@@ -230,15 +230,19 @@ public final class TermTakeover implements ReplicaRole {
         var log = parts.local().log();
         log.write();
         var best = log.lastPoint();
+        // An earlier round may have brought the whole log, but not yet the kept messages that its state waits for.
+        boolean hasState = parts.local().state().isHere();
         Optional<NodeId> donor = Optional.empty();
         for (var entry : answers.entrySet()) {
             var answer = entry.getValue();
-            if (!answer.confirms() || answer.last().compareTo(best) <= 0) continue;
+            int order = answer.last().compareTo(best);
+            if (!answer.confirms() || order < 0 || (order == 0 && hasState)) continue;
             best = answer.last();
             donor = Optional.of(entry.getKey());
         }
         if (donor.isEmpty()) {
-            lead(term, go);
+            if (hasState) lead(term, go);
+            else standAside("this node's state is not here yet: promote another one");
             return;
         }
         logger.info("broker={} opening={} tail={} from={} here={}", parts.shard(), term, best, donor.get(), log.end());
@@ -296,6 +300,10 @@ public final class TermTakeover implements ReplicaRole {
             survey();
             return;
         }
+        standAside(why);
+    }
+
+    private void standAside(String why) throws IOException {
         end(why);
         opener.follow();
     }

@@ -348,10 +348,10 @@ public final class KeptFetch {
     }
 
     /// Another member lacks what is kept here, unless this one is on the way to it itself.
-    public void asked(NodeId from, FetchKept ask) throws IOException {
+    /// `isSource`: that member gets its log from this one, which is therefore the most recent.
+    public void asked(NodeId from, FetchKept ask, boolean isSource) throws IOException {
         int most = parts.config().shipping().chunkBytes();
-        boolean leads = leadership.get() instanceof Leadership.Leading;
-        var answer = parts.local().state().isHere() ? kept.after(ask.ask(), most, leads) : new KeptAnswer.Whole(0);
+        var answer = parts.local().state().isHere() ? kept.after(ask.ask(), most, isSource) : new KeptAnswer.Whole(0);
         if (answer instanceof KeptAnswer.Piece piece)
             parts.meter().add(ReplicationMetric.KEPT_BYTES_GIVEN, piece.bytes().byteSize());
         context.send(from, new Kept(parts.store().remembered().term(), ask.link(), answer));

@@ -114,8 +114,8 @@ public final class KeptExchange {
 
     // ---- Giving
 
-    /// What comes next: a file, at most `mostBytes` of it, if there is one. `leads`: this member.
-    public KeptAnswer after(KeptAsk ask, int mostBytes, boolean leads) throws IOException {
+    /// What comes next: a file, at most `mostBytes` of it, if there is one. `isCurrent`: no log is more recent.
+    public KeptAnswer after(KeptAsk ask, int mostBytes, boolean isCurrent) throws IOException {
         boolean canTell = !isIncomplete && ask.point().record() < log.writtenEnd();
         if (!canTell) return new KeptAnswer.Whole(0);
         if (ask.point().record() >= 0 && kept.isAwaited(ask.point().record())) return new KeptAnswer.Whole(0);
@@ -129,7 +129,7 @@ public final class KeptExchange {
                     .<KeptAnswer>map(bytes -> new KeptAnswer.Piece(next.sequence(), next.bytes(), from, bytes))
                     .orElse(new KeptAnswer.Whole(0));
         }
-        return new KeptAnswer.Whole(shard.isSharedBelow(ask.until(), leads) ? ask.until() : 0);
+        return new KeptAnswer.Whole(shard.isSharedBelow(ask.until(), isCurrent) ? ask.until() : 0);
     }
 
     /// True if the record is here as well, with the same checksum, which covers those of all records before it.

@@ -135,7 +135,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     /// A topic that is kept longer begins where the log once did; others, if anywhere, further on. Which ones these
     /// are is known once the record was read that lets the log begin there. Where a replica's log begins further
-    /// on, because it has the state of that position, only the leader knows.
+    /// on, because it has the state of that position, only the member with the most recent log knows.
     @Override
     public boolean isSharedBelow(long position, boolean isCurrent) throws IOException {
         if (position <= Math.max(keptTo, log.startPosition())) return true;

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.topic;
+
+import static io.trijet.broker.ConsumerWorld.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.broker.ConsumerWorld;
+import io.trijet.protocol.RequestCode;
+import io.trijet.replication.PromoteOutcome;
+import io.trijet.replication.ReplicationConfig;
+import io.trijet.replication.ReplicationMetric;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.shard.config.NodeConfig;
+import io.trijet.storage.Retention;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// A node that is promoted in `async` and must first take the other one's log, with a topic that is kept longer.
+final class KeptPromotionTest {
+    private static final String FILLER = "n".repeat(340_000);
+
+    private final ConsumerWorld world = ConsumerWorld.configured(ReplicationMode.ASYNC, 2, KeptPromotionTest::shortLog);
+    private final ConsumerWorld.Node first = world.node(0);
+    private final ConsumerWorld.Node second = world.node(1);
+
+    /// 3 MiB, and nothing more for a replica that is away. Kept files are copied slowly.
+    private static NodeConfig.Settings shortLog(NodeConfig.Settings settings) {
+        var usual = settings.replication();
+        var limits = new ReplicationConfig.Limits(
+                usual.limits().inSyncLagBytes(), 0, usual.limits().checkpointBytes());
+        var fast = usual.shipping();
+        var slow = new ReplicationConfig.Shipping(fast.chunkBytes(), fast.passBytes(), fast.inFlightBytes(), 200);
+        return settings.with(new Retention.Limits(Duration.ofHours(1), 3 << 20, 85, 95))
+                .with(new ReplicationConfig(usual.flush(), usual.pace(), slow, limits, usual.elections()));
+    }
+
+    private List<String> write(ConsumerWorld.Node node, String name, int count) {
+        var line = world.connect();
+        var entries = new ArrayList<String>();
+        for (int i = 0; i < count; i++) {
+            entries.add(name + i);
+            world.postSend(node, line, "audit", 0, entries.getLast(), "");
+            world.postSend(node, line, "logs", 0, FILLER, "");
+            world.world.runFor(SECOND / 10);
+        }
+        return entries;
+    }
+
+    private List<String> read(ConsumerWorld.Node node) {
+        var line = world.connect();
+        var found = new ArrayList<String>();
+        while (true) {
+            var pull = ConsumerWorld.pull("readers", "audit", 0, found.size(), 4, 0, "*", 1);
+            var answer = world.ask(node, line, RequestCode.PULL_MESSAGE, pull);
+            if (answer.code() != 0) return found;
+            found.addAll(ConsumerWorld.bodies(answer));
+        }
+    }
+
+    /// Both lead for a while, and the second one's log no longer has the place where they parted. The first one has
+    /// called more safe than that log's start, so its snapshot will begin at a checkpoint. Returns what is kept.
+    private List<String> diverge() {
+        world.createTopic("audit", 1, "+reserve.time=720");
+        world.createTopic("logs", 1);
+        world.world.runFor(2 * SECOND);
+        world.network.isolate(first.config.self());
+        write(first, "given up ", 16);
+        second.broker().promote(ConsumerWorld.GROUP, true, _ -> {});
+        world.world.runFor(20 * SECOND);
+        var entries = write(second, "entry ", 20);
+        world.world.runFor(200 * SECOND);
+        first.kill();
+        second.kill();
+        second.start();
+        first.start();
+        return entries;
+    }
+
+    /// As soon as the two hear each other, before the second one can lead again and send its log by itself.
+    private void promoteTheFirst() {
+        var outcomes = new ArrayList<PromoteOutcome>();
+        world.network.healAll();
+        do {
+            outcomes.clear();
+            first.broker().promote(ConsumerWorld.GROUP, false, outcomes::add);
+            world.world.runFor(ConsumerWorld.MILLI / 10);
+        } while (!outcomes.isEmpty() && outcomes.getFirst() instanceof PromoteOutcome.Refused);
+    }
+
+    @Test
+    void it_gets_the_kept_messages_from_a_node_that_does_not_lead() {
+        var entries = diverge();
+
+        promoteTheFirst();
+        world.world.runFor(120 * SECOND);
+
+        assertThat(first.leads()).isTrue();
+        assertThat(read(first)).isEqualTo(entries);
+    }
+
+    /// An interrupted promotion is taken up by the node itself, which tries in rounds.
+    @Test
+    void it_does_not_lead_before_it_has_them_however_many_rounds_that_takes() {
+        var entries = diverge();
+        promoteTheFirst();
+        world.world.runUntil(() -> second.machine().meter().count(ReplicationMetric.SEEDS_SENT) > 0, SECOND);
+
+        first.kill();
+        first.start();
+        world.world.runFor(120 * SECOND);
+
+        assertThat(first.leads()).isTrue();
+        assertThat(read(first)).isEqualTo(entries);
+    }
+}
