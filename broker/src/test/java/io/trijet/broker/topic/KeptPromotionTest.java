@@ -31,7 +31,7 @@ final class KeptPromotionTest {
         var limits = new ReplicationConfig.Limits(
                 usual.limits().inSyncLagBytes(), 0, usual.limits().checkpointBytes());
         var fast = usual.shipping();
-        var slow = new ReplicationConfig.Shipping(fast.chunkBytes(), fast.passBytes(), fast.inFlightBytes(), 200);
+        var slow = new ReplicationConfig.Shipping(4096, fast.passBytes(), fast.inFlightBytes(), 200);
         return settings.with(new Retention.Limits(Duration.ofHours(1), 3 << 20, 85, 95))
                 .with(new ReplicationConfig(usual.flush(), usual.pace(), slow, limits, usual.elections()));
     }
