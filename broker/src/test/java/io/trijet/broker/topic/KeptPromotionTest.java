@@ -82,7 +82,9 @@ final class KeptPromotionTest {
     private void promoteTheFirst() {
         var outcomes = new ArrayList<PromoteOutcome>();
         world.network.healAll();
+        long deadlineNanos = world.world.nanos() + 10 * SECOND;
         do {
+            assertThat(world.world.nanos()).as("still refused: %s", outcomes).isLessThan(deadlineNanos);
             outcomes.clear();
             first.broker().promote(ConsumerWorld.GROUP, false, outcomes::add);
             world.world.runFor(ConsumerWorld.MILLI / 10);
@@ -105,7 +107,9 @@ final class KeptPromotionTest {
     void it_does_not_lead_before_it_has_them_however_many_rounds_that_takes() {
         var entries = diverge();
         promoteTheFirst();
-        world.world.runUntil(() -> second.machine().meter().count(ReplicationMetric.SEEDS_SENT) > 0, SECOND);
+        var meter = second.machine().meter();
+        world.world.runUntil(() -> meter.count(ReplicationMetric.SEEDS_SENT) > 0, SECOND);
+        assertThat(meter.count(ReplicationMetric.SEEDS_SENT)).isPositive();
 
         first.kill();
         first.start();
