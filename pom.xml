@@ -18,25 +18,25 @@
 
   <!-- In the order of what may know what: a module's own pom lists what it may import (ARCHITECTURE.md). -->
   <modules>
-    <module>environment</module>
-    <module>world</module>
-    <module>protocol</module>
-    <module>watchdog</module>
-    <module>http</module>
-    <module>api</module>
-    <module>grpc</module>
-    <module>storage</module>
-    <module>consensus</module>
-    <module>replication</module>
-    <module>shard</module>
-    <module>broker</module>
-    <module>server</module>
-    <module>tools</module>
-    <module>harness</module>
-    <module>lab</module>
-    <module>simulation</module>
-    <module>fuzz</module>
-    <module>integration</module>
+    <module>core/environment</module>
+    <module>testing/world</module>
+    <module>core/protocol</module>
+    <module>node/watchdog</module>
+    <module>node/http</module>
+    <module>cli/api</module>
+    <module>node/grpc</module>
+    <module>core/storage</module>
+    <module>core/consensus</module>
+    <module>core/replication</module>
+    <module>core/shard</module>
+    <module>core/broker</module>
+    <module>node/server</module>
+    <module>cli/tools</module>
+    <module>testing/harness</module>
+    <module>lab/lab</module>
+    <module>testing/simulation</module>
+    <module>testing/fuzz</module>
+    <module>testing/integration</module>
   </modules>
 
   <properties>

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/// `docs/apply.md` names every key that a file may have, and no other.
+final class ApplyPageTest {
+    private static final Pattern KEY = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|");
+
+    private static List<String> keysUnder(String word) throws Exception {
+        var page = Files.readString(Path.of("..", "..", "docs", "apply.md"));
+        var heading = Pattern.compile("(?m)^" + word + "\\b.*:$").matcher(page);
+        assertThat(heading.find()).isTrue();
+        var rest = page.substring(heading.end() + 2);
+        int end = rest.indexOf("\n\n", rest.indexOf("|"));
+        return KEY.matcher(end < 0 ? rest : rest.substring(0, end))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    @Test
+    void the_page_has_the_keys_of_topics_groups_users_and_quotas() throws Exception {
+        assertThat(keysUnder("Topics")).isEqualTo(Settings.OF_TOPIC.keys());
+        assertThat(keysUnder("Groups")).isEqualTo(Settings.OF_GROUP.keys());
+        assertThat(keysUnder("Users")).isEqualTo(UserReader.KEYS);
+        assertThat(keysUnder("Quotas")).isEqualTo(ScopeReader.QUOTAS);
+    }
+}

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+import { count, duration, plural } from '../decide/words';
+import type { BugMission } from './mission';
+import { CAP, FILE_SYSTEMS, GRAY_FAILURE, RAFT } from './papers';
+
+/** What the lab counted of a bug: the result of `POST /v1/bugs/{n}`. */
+export interface BugResult {
+  bug: number;
+  title: string;
+  naive: Side;
+  fixed: Side;
+  why: string;
+}
+
+export interface Side {
+  setting: string;
+  acknowledged: number;
+  lost: number;
+  failedSends: number;
+  outageMillis: number | null;
+  remark: string;
+}
+
+export const BUGS: readonly BugMission[] = [
+  {
+    id: 'bug-1',
+    bug: 1,
+    title: 'Bug 1: one copy on one machine',
+    what: 'A single node takes messages and acknowledges them. Then it dies, and its disk with it. The same is done to the leader of three nodes that elect their leader.',
+    question: 'What is left of the messages that the single node acknowledged?',
+    choices: ['All: what is acknowledged is never lost', 'All but the last few', 'Nothing'],
+    places: [
+      { path: 'core/consensus/src/main/java/io/trijet/consensus/Quorum.java', what: 'the position up to which a majority has the log' },
+      { path: 'core/replication/src/main/java/io/trijet/replication/mode/RaftReplication.java', what: 'when a message is acknowledged' },
+      { path: 'testing/harness/src/main/java/io/trijet/harness/compare/DiskLoss.java', what: 'how the disk is lost in this test' },
+    ],
+    papers: [{ ...RAFT, section: '§5.3', says: 'an entry counts once a majority has it' }],
+  },
+  {
+    id: 'bug-2',
+    bug: 2,
+    title: 'Bug 2: acknowledged from the page cache',
+    what: 'A node answers before its disk has the message, and half a second later the power fails. The same is done to one that answers after fsync.',
+    model:
+      'The power cut is modelled: the process is killed with kill -9, and what no fsync had made durable is discarded from its files. A kill alone would lose nothing, for the operating system keeps what the process wrote.',
+    question: 'Which of the acknowledged messages are missing after the power cut?',
+    choices: ['None: they were written to a file', 'Those since the last fsync', 'All of them'],
+    places: [
+      { path: 'core/storage/src/main/java/io/trijet/storage/PersistRounds.java', what: 'group commit: one fsync for many sends, whose answers wait for it' },
+      { path: 'core/storage/src/main/java/io/trijet/storage/CommitLog.java', what: 'where a message is written' },
+      { path: 'testing/harness/src/main/java/io/trijet/harness/bug/PowerCut.java', what: 'how the power cut is modelled' },
+    ],
+    papers: [{ ...FILE_SYSTEMS, section: '', says: 'what file systems keep of unforced writes after a crash, and what programs wrongly rely on' }],
+  },
+  {
+    id: 'bug-3',
+    bug: 3,
+    title: 'Bug 3: no failure detection',
+    what: 'The leader hangs for ten seconds: its connections stay open and nothing answers. Once in a cluster without failure detection, once in one with it.',
+    question: 'Without failure detection, what do producers see while the leader hangs?',
+    choices: ['They turn to another node at once', 'Nothing is acknowledged for as long as it hangs', 'What they send is acknowledged and lost'],
+    places: [
+      { path: 'core/replication/src/main/java/io/trijet/replication/detector/FailureDetector.java', what: 'decides from missing heartbeats that a node is down' },
+      { path: 'node/watchdog/src/main/java/io/trijet/watchdog/Watchdog.java', what: 'kills a hung node, so that its connections break and clients notice' },
+      { path: 'testing/harness/src/main/java/io/trijet/harness/bug/Hang.java', what: 'how the node is made to hang (SIGSTOP)' },
+    ],
+    papers: [{ ...GRAY_FAILURE, section: '', says: 'a component that fails looks different to different observers' }],
+  },
+  {
+    id: 'bug-4',
+    bug: 4,
+    title: 'Bug 4: manual failover',
+    what: 'The master is killed while producers send. Once an operator has to promote a slave, once the nodes elect a leader.',
+    question: 'How long do sends fail if no operator promotes a slave?',
+    choices: ['A second or less: a slave takes over', 'Until an operator does something', 'Not at all: slaves take messages too'],
+    places: [
+      { path: 'core/consensus/src/main/java/io/trijet/consensus/VoteHandler.java', what: 'when a member asks for votes, and when it has won' },
+      { path: 'core/consensus/src/main/java/io/trijet/consensus/VoteRule.java', what: 'which candidates get a vote' },
+      { path: 'core/broker/src/main/java/io/trijet/broker/node/ShardReplica.java', what: 'what a node does once it leads' },
+    ],
+    papers: [
+      { ...RAFT, section: '§5.2', says: 'leader election' },
+      { ...RAFT, section: '§5.4.1', says: 'election restriction: only a candidate with all committed entries can win' },
+    ],
+  },
+  {
+    id: 'bug-5',
+    bug: 5,
+    title: 'Bug 5: two masters',
+    what: 'The leader is cut off from the others, and clients still reach both sides. An operator who thinks that it is dead promotes another node. Then the cut is healed. The same is done to three nodes that elect their leader.',
+    question: 'Clients write to both sides while these cannot reach each other. What happens to the messages if no majority is needed?',
+    choices: ['The old side refuses by itself', 'Both acknowledge, and all of it is there afterwards', 'Both acknowledge, and a part is lost when they are connected again'],
+    places: [
+      { path: 'core/consensus/src/main/java/io/trijet/consensus/Leader.java', what: 'a leader that hears no majority steps down' },
+      { path: 'core/broker/src/main/java/io/trijet/broker/admission/AdmissionControl.java', what: 'a node without a majority refuses clients' },
+      { path: 'testing/harness/src/main/java/io/trijet/harness/compare/SplitBrain.java', what: 'how both sides are written to' },
+    ],
+    papers: [
+      { ...RAFT, section: '§5.2', says: 'at most one leader in a term, because a member votes once' },
+      { ...CAP, section: '', says: 'of two sides that cannot reach each other, at most one can accept writes if the data must stay consistent' },
+    ],
+  },
+];
+
+/** Whether what the bug is about was seen at all: a busy machine may force the disk just before the power is cut. */
+export function isShown({ naive, fixed }: BugResult): boolean {
+  return naive.lost > fixed.lost || (naive.outageMillis ?? 0) > (fixed.outageMillis ?? 0);
+}
+
+/** What stands beside the guess: counted, on both sides. */
+export function bugSentences({ naive, fixed }: BugResult): string[] {
+  return [`Naive: ${sideSentence(naive)}`, `Fixed: ${sideSentence(fixed)}`];
+}
+
+function sideSentence({ acknowledged, lost, failedSends, outageMillis }: Side): string {
+  const outage = outageMillis === null ? '' : `, no message was acknowledged for ${duration(outageMillis)}`;
+  const failed = failedSends === 0 ? '' : `, ${plural(failedSends, 'send')} failed`;
+  return `of ${count(acknowledged)} acknowledged ${count(lost)} lost${outage}${failed}.`;
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.http;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The files of a page that is built from `web` and committed (`lab/web/build`), so that nobody needs Node to use it.
+///
+/// All but the page itself are named by their content, so a browser may keep them; `keptBy` says whose caches may. They
+/// are read for each request: none is kept in memory. Nothing of the page comes from elsewhere, and the policy sent
+/// with it lets nothing else run. `bundle` is the directory of the class path that has them.
+public record PageFiles(String bundle, String keptBy) {
+    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+            + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    private static final Pattern ASSET = Pattern.compile("[A-Za-z0-9_-]+\\.(js|css|svg)");
+    private static final Map<String, String> TYPES =
+            Map.of("js", "text/javascript; charset=utf-8", "css", "text/css; charset=utf-8", "svg", "image/svg+xml");
+
+    /// Answers with the page, which is never kept.
+    public void page(ServerResponse response, String name) {
+        send(response, "no-store", "text/html; charset=utf-8", file(name).orElseThrow());
+    }
+
+    /// Answers with a file that the page names. False if there is none: then nothing is answered.
+    public boolean asset(ServerResponse response, String name) {
+        var matched = ASSET.matcher(name);
+        var content = matched.matches() ? file("assets/" + name) : Optional.<byte[]>empty();
+        if (content.isEmpty()) return false;
+        var type = TYPES.getOrDefault(matched.group(1), "application/octet-stream");
+        send(response, keptBy + ", max-age=31536000, immutable", type, content.get());
+        return true;
+    }
+
+    /// Answers with something that is no file, under the same policy.
+    public static void send(ServerResponse response, String caching, String type, byte[] content) {
+        response.header(HeaderNames.CACHE_CONTROL, caching)
+                .header(HeaderNames.CONTENT_TYPE, type)
+                .header(HeaderNames.create("Content-Security-Policy"), POLICY)
+                .header(HeaderNames.create("X-Content-Type-Options"), "nosniff")
+                .header(HeaderNames.create("Referrer-Policy"), "no-referrer")
+                .send(content);
+    }
+
+    private Optional<byte[]> file(String name) {
+        try (var stream = PageFiles.class.getResourceAsStream(bundle + name)) {
+            return stream == null ? Optional.empty() : Optional.of(stream.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException("a resource of the page cannot be read: " + name, e);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.trijet</groupId><artifactId>trijet</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>integration</artifactId>
+  <properties>
+    <trijet.forks>2</trijet.forks>
+    <!-- Takes minutes: docs/testing.md says how to run it. -->
+    <excludedGroups>alerts,growth,long,takeover</excludedGroups>
+  </properties>
+  <dependencies>
+    <dependency>
+      <!-- Nodes run as processes on the server's own class path (node/server/target/class-path): nothing of it belongs on ours. -->
+      <groupId>io.trijet</groupId><artifactId>server</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>lab</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>tools</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-client</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-tools</artifactId><scope>test</scope>
+      <exclusions>
+        <!-- The client of version 5 has the same classes, made for its own gRPC. -->
+        <exclusion><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-proto</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-client-java</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><scope>test</scope></dependency>
+    <!-- A storage that speaks S3, in memory: without what it needs to pass for others, which would look for clouds. -->
+    <dependency>
+      <groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><version>${s3proxy.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${awssdk.version}</version><scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>1.3.2</version><scope>test</scope></dependency>
+    <dependency><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><version>6.0.0</version><scope>test</scope></dependency>
+    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-xml</artifactId><version>${jackson.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>1.65.0</version><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Most of their time these tests wait for a cluster: two classes at once, each in a process of its own. -->
+          <forkCount>${trijet.forks}</forkCount>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

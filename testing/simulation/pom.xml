@@ -1,0 +1,33 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.trijet</groupId><artifactId>trijet</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>simulation</artifactId>
+  <properties>
+    <!-- Takes minutes: docs/testing.md has the command. -->
+    <excludedGroups>growth</excludedGroups>
+  </properties>
+  <dependencies>
+    <dependency><groupId>io.trijet</groupId><artifactId>shard</artifactId></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>world</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>class-path</id>
+            <phase>process-classes</phase>
+            <goals><goal>build-classpath</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
