@@ -30,6 +30,10 @@
     <module>core/replication</module>
     <module>core/shard</module>
     <module>core/broker</module>
+    <module>node/runtime</module>
+    <module>node/config</module>
+    <module>node/entrance</module>
+    <module>cli/offline</module>
     <module>node/server</module>
     <module>cli/tools</module>
     <module>testing/harness</module>
@@ -95,6 +99,12 @@
       <dependency><groupId>io.trijet</groupId><artifactId>replication</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>shard</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>runtime</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>runtime</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>entrance</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>entrance</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>offline</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>harness</artifactId><version>${project.version}</version></dependency>
@@ -102,6 +112,7 @@
       <dependency><groupId>io.trijet</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
 
       <!-- Netty is not managed here: the server's is 4.2, the official RocketMQ client keeps the 4.1 it was released with. -->
+      <dependency><groupId>io.helidon.common</groupId><artifactId>helidon-common-tls</artifactId><version>${helidon.version}</version></dependency>
       <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId><version>${helidon.version}</version></dependency>
       <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-sse</artifactId><version>${helidon.version}</version></dependency>
       <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-static-content</artifactId><version>${helidon.version}</version></dependency>

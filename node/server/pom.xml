@@ -6,58 +6,14 @@
   <parent><groupId>io.trijet</groupId><artifactId>trijet</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>server</artifactId>
   <dependencies>
-    <dependency><groupId>io.trijet</groupId><artifactId>shard</artifactId></dependency>
-    <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>entrance</artifactId></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>offline</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>watchdog</artifactId></dependency>
-    <dependency><groupId>io.trijet</groupId><artifactId>http</artifactId></dependency>
-    <dependency><groupId>io.trijet</groupId><artifactId>api</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${netty.version}</version></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><version>${netty.version}</version></dependency>
-    <dependency>
-      <groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><version>${netty.version}</version>
-      <classifier>linux-x86_64</classifier><scope>runtime</scope>
-      <exclusions>
-        <!-- Its version names the build machine by a property that only Netty's own build sets; the classes come with the artifact above. -->
-        <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><version>${netty.version}</version>
-      <classifier>linux-aarch_64</classifier><scope>runtime</scope>
-      <exclusions>
-        <exclusion><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency><groupId>io.trijet</groupId><artifactId>grpc</artifactId></dependency>
-    <dependency>
-      <groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><version>${grpc.version}</version>
-      <exclusions>
-        <!-- For clients behind a proxy, and for the build of others. -->
-        <exclusion><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId></exclusion>
-        <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId><version>${netty.version}</version></dependency>
-    <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
-    <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-sse</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
-    <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${awssdk.version}</version>
-      <exclusions>
-        <!-- It uses the one of the JDK. -->
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache-client</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${awssdk.version}</version></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>entrance</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>world</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- A provider at which people log in. -->

@@ -7,7 +7,7 @@ import { expect } from 'vitest';
 
 const WEB = join(import.meta.dirname, '..', '..');
 export const BUNDLE = process.env['TRIJET_BUNDLE'] ?? join(WEB, '../lab/src/main/resources/io/trijet/lab/web');
-export const CONSOLE = process.env['TRIJET_CONSOLE_BUNDLE'] ?? join(WEB, '../../node/server/src/main/resources/io/trijet/server/http/console');
+export const CONSOLE = process.env['TRIJET_CONSOLE_BUNDLE'] ?? join(WEB, '../../node/entrance/src/main/resources/io/trijet/entrance/http/console');
 export const ARTEFACTS = join(WEB, 'test', 'artefacts');
 
 const PROGRAM = process.env['CHROMIUM'] ?? ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find((path) => existsSync(path));

@@ -3,6 +3,18 @@ package io.trijet.environment;
 
 /// Records metrics. Each module lists its metrics in one enum.
 public interface Meter {
+    /// Records nothing: for commands that open a log and expose no metrics.
+    Meter NONE = new Meter() {
+        @Override
+        public void add(Metric metric, long amount) {}
+
+        @Override
+        public void set(Metric metric, long value) {}
+
+        @Override
+        public void observe(Metric metric, long value) {}
+    };
+
     /// Adds to a counter.
     void add(Metric metric, long amount);
 

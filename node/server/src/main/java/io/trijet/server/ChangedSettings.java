@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server;
 
-import io.trijet.server.config.HeapNeed;
-import io.trijet.server.config.ServerConfig;
+import io.trijet.config.HeapNeed;
+import io.trijet.config.ServerConfig;
 import io.trijet.shard.config.LiveSettings.Changes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server;
 
-import io.trijet.server.config.ConfigException;
-import io.trijet.server.config.Configuration;
-import io.trijet.server.config.Keys;
-import io.trijet.server.real.FileDisk;
+import io.trijet.config.ConfigException;
+import io.trijet.config.Configuration;
+import io.trijet.config.Keys;
+import io.trijet.runtime.FileDisk;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.DataDirectory.Identity;
 import java.io.IOException;

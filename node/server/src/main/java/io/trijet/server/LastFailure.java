@@ -2,7 +2,8 @@
 package io.trijet.server;
 
 import io.trijet.environment.Meter;
-import io.trijet.server.metrics.ServerMetric;
+import io.trijet.runtime.Exit;
+import io.trijet.runtime.metrics.ServerMetric;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

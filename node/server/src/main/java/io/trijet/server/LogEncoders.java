@@ -7,9 +7,9 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
-import io.trijet.server.config.Configuration;
-import io.trijet.server.config.Keys;
-import io.trijet.server.config.LogFormat;
+import io.trijet.config.Configuration;
+import io.trijet.config.Keys;
+import io.trijet.config.LogFormat;
 import org.slf4j.LoggerFactory;
 
 /// Writes log events as lines of text or JSON, as the key `log-format` says.

@@ -4,8 +4,8 @@ package io.trijet.server;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import io.trijet.server.config.Configuration;
-import io.trijet.server.config.Keys;
+import io.trijet.config.Configuration;
+import io.trijet.config.Keys;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 

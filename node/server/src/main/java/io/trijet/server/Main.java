@@ -2,12 +2,16 @@
 package io.trijet.server;
 
 import io.trijet.api.ApiTls;
-import io.trijet.server.backup.BackupCommand;
-import io.trijet.server.certificate.CertCommand;
-import io.trijet.server.config.ConfigCommand;
-import io.trijet.server.config.ConfigException;
-import io.trijet.server.doctor.BundleCommand;
-import io.trijet.server.doctor.DoctorCommand;
+import io.trijet.config.ConfigCommand;
+import io.trijet.config.ConfigException;
+import io.trijet.offline.backup.BackupCommand;
+import io.trijet.offline.certificate.CertCommand;
+import io.trijet.offline.directory.FormatCommand;
+import io.trijet.offline.directory.RestoreCommand;
+import io.trijet.offline.doctor.BundleCommand;
+import io.trijet.offline.doctor.DoctorCommand;
+import io.trijet.offline.log.LogCommand;
+import io.trijet.runtime.Exit;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;

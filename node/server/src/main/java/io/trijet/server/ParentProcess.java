@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server;
 
+import io.trijet.runtime.Exit;
 import io.trijet.watchdog.LivenessProbe;
 import io.trijet.watchdog.RestartRule;
 import io.trijet.watchdog.Watchdog;

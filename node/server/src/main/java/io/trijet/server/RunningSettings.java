@@ -2,12 +2,12 @@
 package io.trijet.server;
 
 import io.trijet.api.answer.NodeSettings;
-import io.trijet.server.config.ChangedConfiguration;
-import io.trijet.server.config.ConfigException;
-import io.trijet.server.config.Configuration;
-import io.trijet.server.config.ServerConfig;
-import io.trijet.server.nodes.NodeHttp;
-import io.trijet.server.nodes.NodeUrl;
+import io.trijet.config.ChangedConfiguration;
+import io.trijet.config.ConfigException;
+import io.trijet.config.Configuration;
+import io.trijet.config.ServerConfig;
+import io.trijet.offline.nodes.NodeHttp;
+import io.trijet.offline.nodes.NodeUrl;
 import io.trijet.shard.config.LiveSettings;
 import io.trijet.watchdog.LivenessSocket;
 import java.io.IOException;

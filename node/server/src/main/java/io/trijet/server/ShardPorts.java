@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.server;
 
+import io.trijet.config.ServerConfig;
+import io.trijet.entrance.remoting.Listener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.MalformedFrameException;
-import io.trijet.server.config.ServerConfig;
-import io.trijet.server.remoting.Listener;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.LoggerContext;
-import io.trijet.server.config.ConfigException;
-import io.trijet.server.config.LogFormat;
+import io.trijet.config.ConfigException;
+import io.trijet.config.LogFormat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -3,6 +3,8 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.config.Configuration;
+import io.trijet.config.ServerConfig;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -13,9 +15,8 @@ import io.trijet.protocol.MalformedFrameException;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.name.Language;
-import io.trijet.server.config.Configuration;
-import io.trijet.server.config.ServerConfig;
-import io.trijet.server.real.FileDisk;
+import io.trijet.runtime.FileDisk;
+import io.trijet.runtime.FreePort;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;

@@ -3,9 +3,11 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.server.config.Configuration;
-import io.trijet.server.config.ServerConfig;
-import io.trijet.server.real.FileDisk;
+import io.trijet.config.Configuration;
+import io.trijet.config.ServerConfig;
+import io.trijet.runtime.Exit;
+import io.trijet.runtime.FileDisk;
+import io.trijet.runtime.FreePort;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.ApiAccess;
 import io.trijet.api.ApiClient;
-import io.trijet.server.config.Configuration;
-import io.trijet.server.config.ServerConfig;
+import io.trijet.config.Configuration;
+import io.trijet.config.ServerConfig;
+import io.trijet.runtime.FreePort;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,8 @@ import tools.jackson.databind.JsonNode;
 /// Programs read the fields by these names, so a renamed one must not go unnoticed.
 final class HttpApiPageTest {
     private static final Path PAGE = Path.of("..", "..", "docs", "http-api.md");
-    private static final Path ROUTES = Path.of("src", "main", "java", "io", "trijet", "server", "http");
+    private static final Path ROUTES =
+            Path.of("..", "entrance", "src", "main", "java", "io", "trijet", "entrance", "http");
 
     private static final Pattern REGISTERED =
             Pattern.compile("(?:\\b(get|list|answer)\\(\\s*routing,\\s*|\\.(get|post)\\(\\s*)\"([^\"?]+)\"\\s*,");

@@ -3,6 +3,7 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.runtime.Exit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

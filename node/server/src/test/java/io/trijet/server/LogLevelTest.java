@@ -3,7 +3,7 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.server.config.Configuration;
+import io.trijet.config.Configuration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;

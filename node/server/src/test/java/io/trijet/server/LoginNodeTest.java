@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.api.remoting.RemotingClient;
+import io.trijet.config.Configuration;
+import io.trijet.config.ServerConfig;
+import io.trijet.entrance.login.SpringProvider;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.body.AclInfo;
-import io.trijet.server.config.Configuration;
-import io.trijet.server.config.ServerConfig;
-import io.trijet.server.login.SpringProvider;
+import io.trijet.runtime.FreePort;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;

@@ -3,6 +3,7 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.runtime.FreePort;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.api.remoting.RemotingClient;
+import io.trijet.config.Configuration;
+import io.trijet.config.ServerConfig;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
-import io.trijet.server.config.Configuration;
-import io.trijet.server.config.ServerConfig;
-import io.trijet.server.tls.TestCertificates;
+import io.trijet.runtime.FreePort;
+import io.trijet.runtime.tls.TestCertificates;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -13,7 +13,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.MalformedJsonException;
-import io.trijet.server.metrics.ServerMetric;
+import io.trijet.runtime.metrics.ServerMetric;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;

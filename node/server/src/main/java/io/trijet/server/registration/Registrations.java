@@ -2,6 +2,7 @@
 package io.trijet.server.registration;
 
 import io.trijet.broker.BrokerNode;
+import io.trijet.config.RegistrationSettings;
 import io.trijet.environment.Address;
 import io.trijet.environment.Meter;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import io.trijet.integration.client.Clients;
 import io.trijet.integration.cluster.RaftCluster;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.protocol.access.Credentials;
-import io.trijet.server.certificate.Issuer;
+import io.trijet.runtime.certificate.Issuer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

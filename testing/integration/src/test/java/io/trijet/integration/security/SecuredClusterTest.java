@@ -12,7 +12,7 @@ import io.trijet.integration.client.Received;
 import io.trijet.integration.cluster.RaftCluster;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.operations.BackupCommands;
-import io.trijet.server.certificate.Issuer;
+import io.trijet.runtime.certificate.Issuer;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.file.Files;

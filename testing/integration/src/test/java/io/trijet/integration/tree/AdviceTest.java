@@ -47,8 +47,20 @@ final class AdviceTest {
     /// `./trijet` is in a checkout, and servers have a package.
     @Test
     void nodes_name_commands_that_servers_have() {
-        var nodes =
-                List.of("api", "broker", "http", "protocol", "replication", "server", "shard", "storage", "watchdog");
+        var nodes = List.of(
+                "api",
+                "broker",
+                "http",
+                "protocol",
+                "replication",
+                "runtime",
+                "config",
+                "entrance",
+                "offline",
+                "server",
+                "shard",
+                "storage",
+                "watchdog");
         assertThat(SourceTree.main())
                 .filteredOn(source -> nodes.contains(source.module()))
                 .isNotEmpty()

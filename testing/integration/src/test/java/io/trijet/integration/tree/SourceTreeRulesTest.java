@@ -18,8 +18,20 @@ import org.junit.jupiter.api.Test;
 /// Rules of STYLE.md that a test can check. Each names the files that break it and what to do instead.
 final class SourceTreeRulesTest {
     /// Modules that may touch the world: the edge.
-    private static final Set<String> EDGE =
-            Set.of("watchdog", "http", "api", "server", "tools", "harness", "lab", "fuzz", "integration");
+    private static final Set<String> EDGE = Set.of(
+            "watchdog",
+            "http",
+            "api",
+            "runtime",
+            "config",
+            "entrance",
+            "offline",
+            "server",
+            "tools",
+            "harness",
+            "lab",
+            "fuzz",
+            "integration");
 
     private static final Pattern WORLD =
             Pattern.compile("System\\.(currentTimeMillis|nanoTime)|Instant\\.now|\\bThread\\.|new"

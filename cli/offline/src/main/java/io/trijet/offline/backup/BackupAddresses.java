@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.backup;
+
+import io.trijet.api.OwnAddresses;
+import io.trijet.api.answer.LabAnswers.LabCluster;
+import io.trijet.api.answer.NodeStatus;
+import io.trijet.config.ConfigException;
+import io.trijet.config.ConfiguredCluster;
+import io.trijet.environment.Address;
+import io.trijet.offline.nodes.NodeHttp;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds the nodes that `trijet backup` reads if no `--url` names them, in the order of the other commands. An address
+/// in the environment is followed or rejected: a backup of another cluster would look like a success.
+final class BackupAddresses {
+    private static final Duration PATIENCE = Duration.ofSeconds(40);
+
+    private final NodeHttp.Access access;
+    private final List<String> localNodes;
+
+    /// `localNodes` are the URLs of a cluster on this machine.
+    BackupAddresses(NodeHttp.Access access, List<String> localNodes) {
+        this.access = access;
+        this.localNodes = localNodes;
+    }
+
+    /// `file` is the configuration that `-c` names.
+    List<String> find(Optional<Path> file) throws ConfigException {
+        var url = variable("TRIJET_URL");
+        if (file.isEmpty() && url.isPresent()) return nodesOfLab(url.get()).orElse(List.of(url.get()));
+        var configured = ConfiguredCluster.find(file);
+        if (configured.isPresent())
+            return Stream.concat(Stream.of(configured.get().http()), configured.get().otherHttp().stream())
+                    .toList();
+        var nameServers = variable("NAMESRV_ADDR");
+        if (nameServers.isPresent() && localNodes.stream().noneMatch(node -> isAmong(node, nameServers.get())))
+            throw new ConfigException(
+                    "NAMESRV_ADDR is " + nameServers.get()
+                            + ", and no node of this machine answers for that: name the nodes to back up with --url http://HOST:8071, or with -c");
+        return localNodes;
+    }
+
+    private Optional<String> variable(String name) {
+        return Optional.ofNullable(access.environment().get(name))
+                .map(String::strip)
+                .filter(text -> !text.isEmpty());
+    }
+
+    /// Empty if no lab answers there.
+    private Optional<List<String>> nodesOfLab(String url) {
+        try (var lab = new NodeHttp(url, PATIENCE, access)) {
+            var nodes = lab.get("/v1/cluster").read(LabCluster.class).nodes();
+            return Optional.of(
+                            nodes.stream().map(node -> "http://" + node.http()).toList())
+                    .filter(urls -> !urls.isEmpty());
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// True if the node of this machine at `url` is one of these name servers.
+    private boolean isAmong(String url, String nameServers) {
+        try (var node = new NodeHttp(url, PATIENCE, access)) {
+            var ports = NodeStatus.of(node.get("/v1/node").json()).stream()
+                    .flatMap(status -> Stream.of("namesrv", "broker")
+                            .flatMap(
+                                    kind -> Stream.ofNullable(status.addresses().get(kind))))
+                    .map(listen -> Address.parse(listen).port())
+                    .toList();
+            return Stream.of(nameServers.split(";", -1))
+                    .filter(text -> !text.isBlank())
+                    .map(text -> Address.parse(text.strip()))
+                    .anyMatch(given -> ports.contains(given.port()) && OwnAddresses.has(given.host()));
+        } catch (IOException | IllegalArgumentException _) {
+            return false;
+        }
+    }
+}

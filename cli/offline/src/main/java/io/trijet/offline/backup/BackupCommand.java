@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.backup;
+
+import io.trijet.broker.backup.BackupRejectedException;
+import io.trijet.broker.backup.BackupRun;
+import io.trijet.broker.backup.FailoverSource;
+import io.trijet.config.ConfigException;
+import io.trijet.offline.nodes.NodeHttp;
+import io.trijet.runtime.FileDisk;
+import io.trijet.runtime.SystemClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `trijet backup`: copies a running cluster to a directory.
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Copies a running cluster to a directory: messages, topics, groups and offsets.",
+            "A directory that has an earlier backup of it, or an interrupted one, gets what it lacks. 'trijet restore'"
+                    + " makes a new cluster from it.",
+            "Exit code 0: the backup is whole. 75: it is not, and the same command goes on; the one before still"
+                    + " counts."
+        })
+public final class BackupCommand implements Callable<Integer> {
+    private static final int DONE = 0;
+    private static final int TRY_AGAIN = 75;
+    /// A node that recovers a long log answers late; one that is gone does not connect.
+    private static final Duration ANSWER = Duration.ofSeconds(40);
+
+    private static final List<String> OWN_NODES =
+            List.of("http://127.0.0.1:8071", "http://127.0.0.1:8072", "http://127.0.0.1:8073");
+
+    @Parameters(paramLabel = "DIR", description = "Where the backup is, or will be.")
+    private Path directory = Path.of("");
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            split = ",",
+            description = "HTTP of the nodes; while one is away the others are asked"
+                    + " (default: as -c or TRIJET_URL says, or http://127.0.0.1:8071 to 8073)")
+    private List<String> urls = List.of();
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            description =
+                    "Configuration of this machine's node: where the nodes are, and whether they speak https (default:"
+                            + " /etc/trijet/trijet.conf, if it is there).")
+    private Optional<Path> file = Optional.empty();
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            split = ",",
+            description = "Copy of the file http-token in the data directory of a node on another machine.")
+    private List<Path> tokenFiles = List.of();
+
+    @Option(
+            names = "--patience",
+            paramLabel = "SECONDS",
+            defaultValue = "60",
+            description = "How long to wait for a node that can go on (default: ${DEFAULT-VALUE}).")
+    private int patienceSeconds = 60;
+
+    @Option(
+            names = "--without-leader",
+            description =
+                    "Copy what the nodes have even if a broker name has no leader. The backup may then lack acknowledged messages.")
+    private boolean isLeaderless;
+
+    @Override
+    public Integer call() throws ConfigException {
+        var access = new NodeHttp.Access(tokenFiles, System.getenv());
+        var named = urls.isEmpty() ? new BackupAddresses(access, OWN_NODES).find(file) : urls;
+        var nodes = named.stream().map(url -> new NodeHttp(url, ANSWER, access)).toList();
+        var patience = new FailoverSource.Patience(
+                Duration.ofSeconds(patienceSeconds), new SystemClock(), BackupCommand::pause, BackupCommand::tell);
+        var source = new FailoverSource(nodes.stream().map(HttpNode::new).toList(), patience, !isLeaderless);
+        try (var thread = LogThreads.start()) {
+            // No directory is created for a cluster that does not answer.
+            source.cluster();
+            try (var disk = FileDisk.at(directory)) {
+                var bar = new ProgressLine(System.err);
+                var manifest = new BackupRun(source, disk, thread, bar).run(Instant.now());
+                System.out.println("backup of cluster " + manifest.cluster() + " is whole: " + directory + ", "
+                        + manifest.shards().size() + " broker names, " + bar.copied() + " new");
+                return DONE;
+            }
+        } catch (BackupRejectedException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            tell(String.valueOf(e.getMessage()));
+            System.err.println("trijet: the backup is not whole; the same command goes on where this one ended");
+            return TRY_AGAIN;
+        } finally {
+            nodes.forEach(NodeHttp::close);
+        }
+    }
+
+    static void pause(Duration time) throws IOException {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    private static void tell(String text) {
+        text.lines().forEach(line -> System.err.println("trijet: " + line));
+    }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.backup;
+
+import io.trijet.broker.backup.BackupManifest;
+import io.trijet.broker.backup.BackupRejectedException;
+import io.trijet.broker.backup.LogThread;
+import io.trijet.broker.backup.Restore;
+import io.trijet.broker.node.NodeDirectory;
+import io.trijet.config.ConfigException;
+import io.trijet.environment.Disk;
+import io.trijet.runtime.FileDisk;
+import io.trijet.shard.config.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// A whole backup in a directory, for whoever makes new nodes from it. Nothing in the directory is changed.
+public final class StoredBackup implements AutoCloseable {
+    private final Disk disk;
+    private final BackupManifest manifest;
+    private final LogThread thread = LogThreads.start();
+
+    private StoredBackup(Disk disk, BackupManifest manifest) {
+        this.disk = disk;
+        this.manifest = manifest;
+    }
+
+    public static StoredBackup open(Path directory) throws ConfigException, IOException {
+        if (!Files.isDirectory(directory)) throw new ConfigException("there is no directory " + directory);
+        var disk = FileDisk.readOnly(directory);
+        return new StoredBackup(disk, Restore.manifestOf(disk));
+    }
+
+    /// Which cluster was copied, and when, for people.
+    public String describe() {
+        return "backup of cluster " + manifest.cluster() + " from " + manifest.takenAt();
+    }
+
+    /// Equal for copies of this backup, and for no other.
+    public String fingerprint() {
+        return manifest.fingerprint();
+    }
+
+    /// What the data directory `root` of the node that `config` describes begins with.
+    public NodeDirectory.Contents into(NodeConfig config, Disk root) throws ConfigException, IOException {
+        try {
+            return new Restore(disk, config, root, thread, new ProgressLine(System.err));
+        } catch (BackupRejectedException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.certificate;
+
+import picocli.CommandLine.Command;
+
+/// `trijet cert`: certificates for TLS.
+@Command(
+        name = "cert",
+        mixinStandardHelpOptions = true,
+        description = "Issues certificates for TLS, and shows them.",
+        subcommands = {CertCreateCommand.class, CertShowCommand.class})
+public final class CertCommand {}

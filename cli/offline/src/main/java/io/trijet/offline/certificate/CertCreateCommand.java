@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.certificate;
+
+import io.trijet.runtime.certificate.Issuer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `trijet cert create`: issues a certificate for a node or a client.
+@Command(
+        name = "create",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Issues a certificate for a node, with the hosts and addresses that clients reach it at, or for a client.",
+            "The first call also makes the issuer: its key stays in the directory, which belongs on no server; its",
+            "certificate, ca.pem, is what clients trust, and nodes that check clients (tls-trust).",
+            "Companies with an issuer of their own take their certificates from there."
+        })
+final class CertCreateCommand implements Callable<Integer> {
+    private static final int MOST_DAYS = 3_650;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "NAME", description = "The node's or client's name; the files are called after it.")
+    private String name = "";
+
+    @Option(
+            names = "--host",
+            split = ",",
+            paramLabel = "HOST",
+            description = "Host names and addresses that clients use for this node, separated by commas.")
+    private List<String> hosts = new ArrayList<>();
+
+    @Option(names = "--days", defaultValue = "365", description = "How long it is valid (default: ${DEFAULT-VALUE}).")
+    private int days;
+
+    @Option(
+            names = "--directory",
+            defaultValue = "certificates",
+            paramLabel = "DIR",
+            description = "Where the issuer's key lies and the files go (default: ${DEFAULT-VALUE}).")
+    private Path directory = Path.of("certificates");
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (!name.matches("[A-Za-z0-9_.-]{1,64}") || name.equals("ca"))
+            throw refused("NAME is 1 to 64 letters, digits, dots, dashes or underscores, and not 'ca'");
+        if (days < 1 || days > MOST_DAYS) throw refused("--days is 1 to " + MOST_DAYS);
+        for (var host : hosts)
+            if (!host.matches("[A-Za-z0-9.:*-]+"))
+                throw refused("--host has '" + host + "', which is no host or address");
+        var issued = Issuer.in(directory).issue(name, hosts, days);
+        System.out.println("certificate  " + issued.certificate());
+        System.out.println("private key  " + issued.key() + " (keep it secret)");
+        System.out.println("issuer       " + directory.resolve(Issuer.CERTIFICATE) + " (for those who check it)");
+        if (!hosts.isEmpty())
+            System.out.println("In the node's configuration: tls-certificate and tls-key name the first two.");
+        return 0;
+    }
+
+    private ParameterException refused(String why) {
+        return new ParameterException(spec.commandLine(), why);
+    }
+}

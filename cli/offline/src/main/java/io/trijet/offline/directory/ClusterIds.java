@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.directory;
+
+import io.trijet.api.answer.NodeStatus;
+import io.trijet.config.Configuration;
+import io.trijet.config.Keys;
+import io.trijet.config.ServerConfig;
+import io.trijet.offline.nodes.NodeHttp;
+import io.trijet.offline.nodes.NodeUrl;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Finds the common cluster id for nodes that are formatted one by one, so that nobody has to type it.
+final class ClusterIds {
+    private static final int ID_BYTES = 8;
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private ClusterIds() {}
+
+    /// Derived from the configuration: equal wherever cluster and members are configured alike.
+    static String derived(Configuration values) {
+        return derived(values, "");
+    }
+
+    /// The same for a cluster that begins with the contents of a backup: another one for each backup.
+    static String derived(Configuration values, String backup) {
+        var text = values.get(Keys.CLUSTER) + " " + new TreeMap<>(values.get(Keys.MEMBERS)) + backup;
+        try {
+            var digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(Arrays.copyOf(digest, ID_BYTES));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    /// The id that a running member reports, if its control API can be reached from here at the port that this
+    /// node has. A cluster that was formed in another way has another id than the derived one.
+    static Optional<String> running(ServerConfig config, Map<String, String> environment) {
+        var access = new NodeHttp.Access(List.of(), environment);
+        for (var member : config.memberAddresses().members().entrySet()) {
+            if (member.getKey().equals(config.node().self())) continue;
+            var url = NodeUrl.of(config, member.getValue().host());
+            try (var node = new NodeHttp(url, PATIENCE, access)) {
+                var id = NodeStatus.of(node.get("/v1/node").json())
+                        .filter(found -> found.node().equals(member.getKey().name())
+                                && found.cluster().equals(config.node().cluster()))
+                        .map(NodeStatus::clusterId)
+                        .filter(found -> !found.isEmpty());
+                if (id.isPresent()) return id;
+            } catch (ConnectException _) {
+                // It is not running, or not reached from here.
+            } catch (IOException e) {
+                tellHidden(e);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static void tellHidden(IOException why) {
+        System.err.println("trijet: the id of the running cluster was not found: " + why.getMessage()
+                + ". If this node is refused when it starts, format it again with --cluster-id and the clusterId that"
+                + " '/v1/node' there has");
+    }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.doctor;
+
+import io.trijet.config.ConfigException;
+import io.trijet.config.Configuration;
+import io.trijet.config.ServerConfig;
+import io.trijet.offline.nodes.NodeHttp;
+import io.trijet.offline.nodes.NodeUrl;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.zip.ZipOutputStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `trijet bundle`: puts what a bug report needs into one file.
+@Command(
+        name = "bundle",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Puts what a bug report needs into one file: settings, what doctor finds, status and metrics of the nodes,"
+                    + " logs.",
+            "It has no messages, no secret and no token, but names of topics, groups, hosts and clients: look at it"
+                    + " before you send it."
+        })
+public final class BundleCommand implements Callable<Integer> {
+    private static final List<String> PAGES = List.of(
+            "/health/ready", "/v1/node", "/v1/replication", "/v1/topics", "/v1/groups", "/v1/clients", "/metrics");
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    @Parameters(paramLabel = "FILE", description = "The file to write, as report.zip. It must not exist.")
+    private Path target = Path.of("");
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            required = true,
+            description = "Configuration of the node.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--log",
+            paramLabel = "FILE",
+            description = "A file with the node's log; repeat it for several. Of a service: journalctl -u trijet >"
+                    + " trijet.log")
+    private List<Path> logs = new ArrayList<>();
+
+    @Option(names = "-D", paramLabel = "KEY=VALUE", description = "Sets one key.")
+    private Map<String, String> flags = new LinkedHashMap<>();
+
+    @Override
+    public Integer call() throws ConfigException, IOException {
+        try {
+            Files.createFile(target);
+        } catch (FileAlreadyExistsException e) {
+            throw new ConfigException(target + " exists: give another name", e);
+        }
+        try {
+            write();
+        } catch (IOException e) {
+            // Half a bundle would stand in the way of the next.
+            Files.delete(target);
+            throw e;
+        }
+        System.out.println(
+                "wrote " + target + ", " + Files.size(target) / 1024 + " KiB: look at it before you send it");
+        return 0;
+    }
+
+    private void write() throws IOException {
+        try (var zip = new ZipOutputStream(Files.newOutputStream(target))) {
+            var bundle = new Bundle(zip);
+            bundle.add(
+                    "doctor.txt",
+                    Examination.run(file, flags).stream()
+                            .map(Finding::toText)
+                            .collect(Collectors.joining("\n", "", "\n")));
+            bundle.addSystem();
+            bundle.addLogs(logs);
+            addSettings(bundle);
+        }
+    }
+
+    /// Last: what is wrong may be the settings.
+    private void addSettings(Bundle bundle) throws IOException {
+        try {
+            var values = Configuration.load(file, System.getenv(), flags);
+            bundle.add("settings.txt", values.print());
+            var config = ServerConfig.of(values, "any");
+            bundle.addTree("data-directory.txt", config.data());
+            for (var node : NodeUrl.ofMembers(config).entrySet()) addPages(bundle, node.getKey(), node.getValue());
+        } catch (ConfigException e) {
+            bundle.add("settings-refused.txt", e.getMessage() + "\n");
+        }
+    }
+
+    /// Other nodes on this machine have other ports: make a bundle with the configuration of each.
+    private static void addPages(Bundle bundle, String name, String url) throws IOException {
+        try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
+            for (var page : PAGES) bundle.add("nodes/" + name + page.replace('/', '-') + ".txt", answer(node, page));
+        }
+    }
+
+    private static String answer(NodeHttp node, String page) {
+        try {
+            return node.get(page).text();
+        } catch (IOException e) {
+            return "no answer: " + e.getMessage() + "\n";
+        }
+    }
+}

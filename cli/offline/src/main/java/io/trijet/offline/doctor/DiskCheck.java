@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.doctor;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/// Measures how long the disk of the data directory takes to make a small write durable, and how full it is.
+final class DiskCheck {
+    private static final String SUBJECT = "disk";
+    private static final int WRITES = 50;
+    private static final int BLOCK_BYTES = 4096;
+    private static final Duration SLOW = Duration.ofMillis(20);
+    /// From here on the oldest messages may be deleted before their time.
+    private static final double FULL = 0.85;
+
+    private DiskCheck() {}
+
+    static List<Finding> run(Path data) {
+        var place = data.toAbsolutePath().normalize();
+        while (!Files.isDirectory(place) && place.getParent() != null) place = place.getParent();
+        try {
+            return List.of(latency(place), room(place));
+        } catch (IOException e) {
+            return List.of(Finding.problem(
+                    SUBJECT, place + " cannot be written: " + e, "give the directory to the user that runs the node"));
+        }
+    }
+
+    private static Finding latency(Path place) throws IOException {
+        var nanos = new long[WRITES];
+        var file = Files.createTempFile(place, "doctor", ".tmp");
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            for (int i = 0; i < WRITES; i++) {
+                long began = System.nanoTime();
+                channel.write(ByteBuffer.allocate(BLOCK_BYTES), (long) i * BLOCK_BYTES);
+                channel.force(false);
+                nanos[i] = System.nanoTime() - began;
+            }
+        } finally {
+            Files.delete(file);
+        }
+        Arrays.sort(nanos);
+        long median = nanos[WRITES / 2];
+        var found = String.format(
+                Locale.ROOT,
+                "a write is durable after %.1f ms (median of %d, longest %.1f ms)",
+                median / 1e6,
+                WRITES,
+                nanos[WRITES - 1] / 1e6);
+        if (median < SLOW.toNanos()) return Finding.ok(SUBJECT, found);
+        return Finding.warning(
+                SUBJECT,
+                found,
+                "every acknowledged message waits for this: use a faster disk, or one of its own for the data");
+    }
+
+    private static Finding room(Path place) throws IOException {
+        var store = Files.getFileStore(place);
+        double used = 1 - (double) store.getUsableSpace() / Math.max(1, store.getTotalSpace());
+        var found = String.format(Locale.ROOT, "%.0f %% full, %d MiB free", used * 100, store.getUsableSpace() >> 20);
+        if (used < FULL) return Finding.ok(SUBJECT, found);
+        return Finding.warning(
+                SUBJECT,
+                found,
+                "from 85 % on the oldest messages may be deleted, from 95 % on none are taken: make room");
+    }
+}

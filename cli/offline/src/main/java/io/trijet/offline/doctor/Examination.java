@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.doctor;
+
+import io.trijet.config.ConfigException;
+import io.trijet.config.Configuration;
+import io.trijet.config.Keys;
+import io.trijet.config.ServerConfig;
+import io.trijet.runtime.OpenFiles;
+import io.trijet.watchdog.LivenessSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// All checks for the node that a configuration describes, on the machine that it is to run on.
+final class Examination {
+    /// So many does a node use besides those of its clients.
+    private static final int OWN_FILES = 512;
+
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private Examination() {}
+
+    static List<Finding> run(Path file, Map<String, String> flags) {
+        try {
+            var values = Configuration.load(file, System.getenv(), flags);
+            var config = ServerConfig.of(values, "any");
+            var findings = new ArrayList<Finding>();
+            findings.add(Finding.ok(
+                    "settings",
+                    "node " + config.node().self() + " of cluster "
+                            + config.node().cluster() + ", mode "
+                            + config.node().mode()));
+            values.notes().forEach(note -> findings.add(Finding.warning("settings", note, "correct " + file)));
+            findings.addAll(DiskCheck.run(config.data()));
+            findings.add(files(values));
+            boolean isRunning = isRunning(config);
+            findings.addAll(PortCheck.run(config, isRunning));
+            findings.addAll(MemberCheck.run(config));
+            findings.addAll(RetentionCheck.run(config, isRunning));
+            return findings;
+        } catch (ConfigException e) {
+            return List.of(Finding.problem("settings", String.valueOf(e.getMessage()), "correct " + file));
+        }
+    }
+
+    /// Whoever listens in the data directory is this node, whatever its ports ask of callers.
+    private static boolean isRunning(ServerConfig config) {
+        try {
+            return LivenessSocket.ask(config.data(), PATIENCE).isPresent();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private static Finding files(Configuration values) {
+        long allowed = OpenFiles.allowed();
+        long wanted = OWN_FILES + (long) values.get(Keys.MAX_CONNECTIONS);
+        var found = "this shell may open " + allowed + " files";
+        if (allowed >= wanted) return Finding.ok("files", found);
+        return Finding.warning(
+                "files",
+                found + ", max-connections asks for " + wanted,
+                "'ulimit -n 65536' before the start; the service file of the package sets it by itself");
+    }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.doctor;
+
+import io.trijet.api.OwnAddresses;
+import io.trijet.broker.forming.StoredNodes;
+import io.trijet.config.ServerConfig;
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.offline.nodes.NodeHttp;
+import io.trijet.offline.nodes.NodeUrl;
+import io.trijet.runtime.FileDisk;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds out whether the other members can be reached, and whether their clocks agree with this machine's.
+final class MemberCheck {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    /// The header of an answer has whole seconds.
+    private static final Duration SKEW = Duration.ofSeconds(3);
+
+    private MemberCheck() {}
+
+    static List<Finding> run(ServerConfig config) {
+        var findings = new ArrayList<Finding>();
+        for (var member : members(config, findings).entrySet()) {
+            if (member.getKey().equals(config.node().self())) continue;
+            var reached = reach(member.getKey().name(), member.getValue());
+            findings.add(reached);
+            var host = member.getValue().host();
+            if (reached.remedy().isEmpty() && !OwnAddresses.has(host))
+                clock(member.getKey().name(), date(NodeUrl.of(config, host))).ifPresent(findings::add);
+        }
+        return findings;
+    }
+
+    /// Once its nodes have changed the cluster's own list counts, as for the node. So does a configured address.
+    private static Map<NodeId, Address> members(ServerConfig config, List<Finding> findings) {
+        var configured = config.memberAddresses().members();
+        if (!Files.exists(config.data().resolve(StoredNodes.FILE))) return configured;
+        try (var disk = FileDisk.readOnly(config.data())) {
+            var members = new LinkedHashMap<NodeId, Address>();
+            for (var listed : StoredNodes.read(disk).present())
+                members.put(listed.node(), configured.getOrDefault(listed.node(), listed.address()));
+            return members;
+        } catch (AccessDeniedException _) {
+            // `DiskCheck` tells of a directory that this user may not read.
+            return configured;
+        } catch (IOException e) {
+            findings.add(Finding.problem(
+                    "member",
+                    "the node cannot start: " + e.getMessage(),
+                    "copy the file " + StoredNodes.FILE + " from the data directory of another node"));
+            return configured;
+        }
+    }
+
+    private static Finding reach(String name, Address address) {
+        var what = name + " at " + address;
+        try (var socket = new Socket()) {
+            socket.connect(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()), (int)
+                    PATIENCE.toMillis());
+            return Finding.ok("member", what + " can be reached");
+        } catch (UnknownHostException _) {
+            return Finding.problem("member", what + ": nobody knows this name", "correct members, or the hosts file");
+        } catch (SocketTimeoutException _) {
+            return Finding.problem(
+                    "member", what + " does not answer", "open the port in the firewall between the nodes");
+        } catch (IOException e) {
+            return Finding.warning("member", what + ": " + e.getMessage(), "start the node there");
+        }
+    }
+
+    private static Optional<String> date(String url) {
+        try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
+            return node.get("/health/live").date();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// `date` as the other node tells it. Empty where the other node's HTTP cannot be reached from here.
+    private static Optional<Finding> clock(String name, Optional<String> date) {
+        if (date.isEmpty()) return Optional.empty();
+        try {
+            var there = ZonedDateTime.parse(date.get(), DateTimeFormatter.RFC_1123_DATE_TIME)
+                    .toInstant();
+            var skew = Duration.between(Instant.now(), there).abs();
+            if (skew.compareTo(SKEW) < 0) return Optional.of(Finding.ok("clock", "agrees with that of " + name));
+            return Optional.of(Finding.warning(
+                    "clock",
+                    "differs from that of " + name + " by " + skew.toSeconds() + " s",
+                    "run a time service (chrony, systemd-timesyncd) on each machine: messages carry these times"));
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+}

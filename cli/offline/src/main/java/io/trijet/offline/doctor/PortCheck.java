@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.doctor;
+
+import io.trijet.config.ServerConfig;
+import io.trijet.environment.Address;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Finds out whether the node can listen where it is to.
+final class PortCheck {
+    private PortCheck() {}
+
+    /// `isRunning`: the node runs, so the ports are its own.
+    static List<Finding> run(ServerConfig config, boolean isRunning) {
+        var findings = new ArrayList<Finding>();
+        addresses(config).forEach((name, address) -> findings.add(check(name, address, isRunning)));
+        return findings;
+    }
+
+    private static Map<String, Address> addresses(ServerConfig config) {
+        var listening = config.listening();
+        var addresses = new LinkedHashMap<String, Address>();
+        addresses.put("clients", listening.broker());
+        for (var door : listening.more())
+            if (!door.isOptional())
+                addresses.put("clients of " + config.node().shards().get(door.shard()), door.listen());
+        listening.nameServer().ifPresent(address -> addresses.put("routes", address));
+        if (config.memberAddresses().members().size() > 1)
+            addresses.put("members", config.memberAddresses().listen());
+        addresses.put("HTTP", listening.http());
+        return addresses;
+    }
+
+    private static Finding check(String name, Address address, boolean isRunning) {
+        if (isRunning) return Finding.ok("port", address + " for " + name + ": the node runs");
+        try (var socket = new ServerSocket()) {
+            var host = InetAddress.getByName(address.host());
+            socket.bind(new InetSocketAddress(host, address.port()));
+            return Finding.ok("port", address + " for " + name + " is free");
+        } catch (IOException e) {
+            return Finding.problem(
+                    "port",
+                    address + " for " + name + ": " + e.getMessage(),
+                    "'ss -ltnp' names the program that uses a port; 'ip address' lists this machine's addresses");
+        }
+    }
+}

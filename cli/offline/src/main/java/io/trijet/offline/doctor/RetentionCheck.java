@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.doctor;
+
+import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.NodeSettings;
+import io.trijet.config.ServerConfig;
+import io.trijet.offline.nodes.NodeHttp;
+import io.trijet.offline.nodes.NodeUrl;
+import io.trijet.shard.config.LiveSettings;
+import io.trijet.shard.retention.ComparedSetting;
+import io.trijet.shard.retention.FileSettings;
+import io.trijet.shard.retention.RetentionAgreement;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Finds nodes that differ in the settings that delete messages. It asks this machine's node what it knows of all
+/// nodes, and compares the file with the nodes on other machines, which also works before the first start.
+final class RetentionCheck {
+    private static final String SUBJECT = "retention";
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    private static final Set<Integer> DENIALS = Set.of(401, 403);
+
+    private RetentionCheck() {}
+
+    static List<Finding> run(ServerConfig config, boolean isRunning) {
+        var findings = new ArrayList<Finding>();
+        var self = config.node().self().name();
+        NodeUrl.ofMembers(config).forEach((node, url) -> {
+            if (!node.equals(self))
+                findings.addAll(ask(
+                        url,
+                        "/v1/config",
+                        NodeSettings.class,
+                        other -> compare(config.node().live(), other)));
+            else if (isRunning)
+                findings.addAll(ask(url, "/v1/replication", NodeAccount.class, RetentionCheck::reported));
+        });
+        return findings;
+    }
+
+    private static List<Finding> reported(NodeAccount account) {
+        return account.warnings().stream()
+                .filter(warning -> warning.startsWith(RetentionAgreement.NODES_DIFFER))
+                .map(warning -> Finding.warning(SUBJECT, warning, "'trijet config show --node NODE' shows its values"))
+                .toList();
+    }
+
+    /// A value that was set while the cluster runs says nothing about the other node's file.
+    static List<Finding> compare(LiveSettings own, NodeSettings other) {
+        var findings = new ArrayList<Finding>();
+        for (var theirs : other.settings()) {
+            if (List.of(NodeSettings.CLUSTER, NodeSettings.NODE).contains(theirs.source())) continue;
+            differing(own, theirs)
+                    .ifPresent(value -> findings.add(Finding.warning(
+                            SUBJECT,
+                            theirs.key() + " is " + orNone(value) + " in this file and " + orNone(theirs.value())
+                                    + " on " + other.node(),
+                            "give all nodes the same value")));
+        }
+        return findings;
+    }
+
+    /// This file's value, if the key is one that nodes compare and the values differ.
+    private static Optional<String> differing(LiveSettings own, NodeSettings.Setting theirs) {
+        if (theirs.key().equals(FileSettings.ARCHIVE))
+            return Optional.of(own.reader().archiveLocation())
+                    .filter(place -> !place.equals(theirs.value().replaceAll("/+$", "")));
+        for (var setting : ComparedSetting.values()) {
+            if (!setting.key().equals(theirs.key())) continue;
+            long value = setting.valueIn(own.first());
+            boolean isSame = setting.parse(theirs.value(), own).equals(Optional.of(value));
+            return isSame ? Optional.empty() : Optional.of(setting.format(value));
+        }
+        return Optional.empty();
+    }
+
+    private static String orNone(String value) {
+        return value.isEmpty() ? "not set" : value;
+    }
+
+    /// Nothing if the node does not answer, which `MemberCheck` reports.
+    static <T> List<Finding> ask(String url, String path, Class<T> type, Function<T, List<Finding>> judge) {
+        try (var node = new NodeHttp(url, PATIENCE, NodeHttp.Access.ofProcess())) {
+            var answer = node.get(path);
+            if (!DENIALS.contains(answer.status())) return judge.apply(answer.read(type));
+            return List.of(Finding.warning(
+                    SUBJECT,
+                    "not compared: " + url + " does not show its settings to this caller",
+                    "set TRIJET_CREDENTIALS, or look at the warnings of 'trijet status'"));
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+}

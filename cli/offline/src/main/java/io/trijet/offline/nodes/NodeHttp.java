@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.nodes;
+
+import io.trijet.api.ApiAccess;
+import io.trijet.api.ApiAnswer;
+import io.trijet.api.ApiClient;
+import io.trijet.api.TlsFailure;
+import io.trijet.protocol.access.Credentials;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The control API of one node, as the commands of this program ask it.
+public final class NodeHttp implements AutoCloseable {
+    private static final Duration CONNECT = Duration.ofSeconds(2);
+
+    private final ApiClient client;
+    private final String url;
+    private final Duration patience;
+
+    /// Credentials that may let this program in: copies of tokens, and an environment that may name
+    /// a user (`Credentials.of`).
+    public record Access(List<Path> tokenFiles, Map<String, String> environment) {
+        public Access {
+            tokenFiles = List.copyOf(tokenFiles);
+            environment = Map.copyOf(environment);
+        }
+
+        /// What a process has without being given anything.
+        public static Access ofProcess() {
+            return new Access(List.of(), System.getenv());
+        }
+
+        private ApiAccess toApi() {
+            return new ApiAccess(
+                    Optional.empty(),
+                    tokenFiles,
+                    () -> Credentials.of(environment, name -> Files.readString(Path.of(name))));
+        }
+    }
+
+    /// `patience` is for one answer.
+    public NodeHttp(String url, Duration patience, Access access) {
+        this.url = url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
+        this.patience = patience;
+        this.client = new ApiClient(ApiClient.isSecured(url), CONNECT, access.toApi());
+    }
+
+    public String url() {
+        return url;
+    }
+
+    /// Throws `ConnectException` if nothing answers, and another `IOException` if something does, but not as it should.
+    public ApiAnswer get(String path) throws IOException {
+        try {
+            return client.get(URI.create(url + path), patience);
+        } catch (TlsFailure e) {
+            throw new IOException(e.getMessage() + ". " + e.remedy(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

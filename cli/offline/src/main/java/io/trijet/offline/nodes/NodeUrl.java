@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.offline.nodes;
+
+import io.trijet.api.OwnAddresses;
+import io.trijet.config.ServerConfig;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
+/// URL of a node's control API. All nodes of a cluster speak either http or https there,
+/// and those on other machines usually have the port of this machine's node.
+public final class NodeUrl {
+    private NodeUrl() {}
+
+    /// `host` as it is configured: if it stands for all addresses of this machine, its loopback address is taken.
+    public static URI of(boolean isSecured, String host, int port, String path) {
+        // A certificate names hosts, so the name stays where there is one.
+        var name = isAnyAddress(host) ? "127.0.0.1" : host;
+        boolean isBareIpv6 = name.indexOf(':') >= 0 && !name.startsWith("[");
+        var scheme = isSecured ? "https://" : "http://";
+        return URI.create(scheme + (isBareIpv6 ? "[" + name + "]" : name) + ":" + port + path);
+    }
+
+    /// Of the node on `host` that is configured like this one.
+    public static String of(ServerConfig config, String host) {
+        return of(config.tls().http(), host, config.listening().http().port(), "")
+                .toString();
+    }
+
+    /// Of each member by its name. Other nodes on this machine have ports of their own and are missing.
+    public static SequencedMap<String, String> ofMembers(ServerConfig config) {
+        var urls = new LinkedHashMap<String, String>();
+        for (var member : config.memberAddresses().members().entrySet()) {
+            boolean isSelf = member.getKey().equals(config.node().self());
+            // A company's certificate has the machine's name, not its loopback address.
+            boolean isByName = config.tls().http()
+                    && isAnyAddress(config.listening().http().host());
+            var host = isSelf && !isByName
+                    ? config.listening().http().host()
+                    : member.getValue().host();
+            if (isSelf || !OwnAddresses.has(host)) urls.put(member.getKey().name(), of(config, host));
+        }
+        return urls;
+    }
+
+    private static boolean isAnyAddress(String host) {
+        try {
+            return host.equals("*") || InetAddress.ofLiteral(host).isAnyLocalAddress();
+        } catch (IllegalArgumentException _) {
+            // A name.
+            return false;
+        }
+    }
+}

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.access.SecretPlaceholders;
+import io.trijet.runtime.ClusterSecret;
+import io.trijet.runtime.OwnersFile;
+import io.trijet.shard.config.AccessMode;
+import io.trijet.shard.config.AccessSettings;
+import io.trijet.shard.config.UserSecrets;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/// Keys for users and permissions.
+public final class AccessKeys {
+    static final Key<AccessMode> AUTHENTICATION = new Key<>(
+                    "authentication",
+                    "disabled",
+                    "disabled, permissive (log what would be refused) or enforcing: clients need a user and its permissions",
+                    text -> Keys.choice(AccessMode.class, text))
+            .alias("authenticationEnabled", AccessKeys::modeOfSwitch)
+            .alias("authorizationEnabled", AccessKeys::modeOfSwitch);
+    static final Key<Optional<Path>> FIRST_USER_FILE = new Key<>(
+                    "first-user-file",
+                    "",
+                    "file of mode 600 with accessKey and secretKey of the super user that a cluster without one gets",
+                    Keys::path)
+            .ofPath();
+    static final Key<Boolean> AUDIT_LOG =
+            new Key<>("audit-log", "false", "log every administrative request with its user", Keys::truth);
+    public static final Key<Optional<Path>> AUDIT_FILE = new Key<>(
+                    "audit-file",
+                    "",
+                    "file of its own for what audit-log logs, which it turns on, and for refusals; another one each day"
+                            + " and after 64 MiB, kept for 90 days",
+                    Keys::path)
+            .ofPath();
+    static final Key<Set<String>> HTTP_OPEN = new Key<>(
+            "http-open",
+            "health,metrics",
+            "what other machines read over HTTP without a user when authentication is enforcing: health, metrics, or none",
+            AccessKeys::pages);
+    static final Key<Boolean> HTTP_TRUST_LOCAL = new Key<>(
+            "http-trust-local",
+            "true",
+            "whether processes on this machine use HTTP without a user or the token; set it to false if a proxy runs here",
+            Keys::truth);
+    private static final Key<Integer> MAX_USERS = new Key<>(
+            "max-users",
+            Integer.toString(AccessSettings.disabled().maxUsers()),
+            "users of the cluster",
+            Integer::valueOf);
+
+    private AccessKeys() {}
+
+    static List<Key<?>> all() {
+        return List.of(AUTHENTICATION, FIRST_USER_FILE, AUDIT_LOG, AUDIT_FILE, HTTP_OPEN, HTTP_TRUST_LOCAL, MAX_USERS);
+    }
+
+    static AccessSettings settings(Configuration values, Optional<ClusterSecret> secret) throws ConfigException {
+        return new AccessSettings(
+                values.get(AUTHENTICATION),
+                secret.map(known -> UserSecrets.sealedWith(known.derivedKey("users' secrets")))
+                        .orElseGet(UserSecrets::unsealed),
+                firstUser(values.get(FIRST_USER_FILE)),
+                values.get(AUDIT_LOG) || values.get(AUDIT_FILE).isPresent(),
+                values.get(MAX_USERS));
+    }
+
+    private static Optional<Credentials> firstUser(Optional<Path> file) throws ConfigException {
+        if (file.isEmpty()) return Optional.empty();
+        var user = credentials(FIRST_USER_FILE.name(), file.get());
+        if (SecretPlaceholders.isPlaceholder(user.secret()))
+            throw new ConfigException(
+                    FIRST_USER_FILE.name() + " " + file.get() + " " + SecretPlaceholders.NOT_A_SECRET);
+        return Optional.of(user);
+    }
+
+    /// Those in a file that is closed to others; `key` is the one that names it.
+    static Credentials credentials(String key, Path file) throws ConfigException {
+        try {
+            return Credentials.parse(OwnersFile.read(key, file));
+        } catch (IOException e) {
+            throw new ConfigException(key + " cannot be used: " + e.getMessage(), e);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(key + " " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static Set<String> pages(String text) {
+        var names = text.strip().toLowerCase(Locale.ROOT);
+        if (names.isEmpty() || names.equals("none")) return Set.of();
+        var pages = Set.copyOf(List.of(names.split(" *, *", -1)));
+        if (!Set.of("health", "metrics").containsAll(pages))
+            throw new IllegalArgumentException("expected health, metrics, both, or none");
+        return pages;
+    }
+
+    private static String modeOfSwitch(String enabled) {
+        return Keys.truth(enabled) ? "enforcing" : "disabled";
+    }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.shard.config.LiveSettings.Changes;
+import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.config.SettingsReader;
+import java.util.Map;
+import java.util.SortedMap;
+
+/// The configuration that a node began with, and what the cluster makes of it while it runs (`trijet config set`).
+///
+/// Values are read as in the file, and refused with the same words.
+public record ChangedConfiguration(Configuration started) implements SettingsReader {
+    /// Every key's value and source, with these changes.
+    public Configuration with(Changes changes) {
+        return started.with(changes.cluster(), changes.node());
+    }
+
+    @Override
+    public SortedMap<String, String> checked(Map<String, String> given) {
+        try {
+            return LiveKeys.values(given);
+        } catch (ConfigException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public String archiveLocation() {
+        return started.get(ArchiveKeys.ARCHIVE)
+                .map(place -> place.toString().replaceAll("/+$", ""))
+                .orElse("");
+    }
+
+    @Override
+    public String key(String name) {
+        return LiveKeys.key(name);
+    }
+
+    @Override
+    public NodeConfig.Settings settings(
+            NodeConfig.Settings first, Map<String, String> cluster, Map<String, String> node) {
+        return ServerConfig.withChanged(first, started.with(cluster, node));
+    }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.environment.Address;
+import io.trijet.shard.config.NodeConfig;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Assigns the ports for clients: one for each shard, as RocketMQ has one for each broker name, and for each
+/// of them the port of RocketMQ's VIP channel, which the Dashboard uses by default.
+///
+/// `ofShards` is empty if all shards share the port of `broker-listen`. `spare` are for shards that the cluster
+/// gets later. `vip` has the numbers of the shards whose VIP port is not known to be used by another process.
+record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
+    /// Distance between the ports of two shards, unless `group-ports` says otherwise.
+    static final int STEP = 100;
+    /// Distance of the VIP channel's port below the client port (RocketMQ: `MixAll.brokerVIPChannel`).
+    private static final int VIP_STEP = 2;
+
+    private static final int HIGHEST = 65_535;
+
+    record Vip(int port, int shard) {}
+
+    ClientPorts {
+        ofShards = List.copyOf(ofShards);
+        spare = List.copyOf(spare);
+        vip = List.copyOf(vip);
+    }
+
+    /// `first` is the port of `broker-listen`; `others` are the known ports of this machine and of other
+    /// members, `clients` those of them where clients reach other members.
+    static ClientPorts of(Configuration values, int first, int shards, Set<Integer> others, Set<Integer> clients)
+            throws ConfigException {
+        check(first, values.get(Keys.GROUP_PORTS).orElse(List.of()), clients);
+        var ofShards = ofShards(values, first, shards, others);
+        var open = ofShards.isEmpty() ? List.of(first) : ofShards;
+        var vip = new ArrayList<Vip>();
+        if (values.get(Keys.VIP_CHANNEL)) {
+            for (int shard = 0; shard < open.size(); shard++) {
+                int port = open.get(shard) - VIP_STEP;
+                if (port > 0 && !others.contains(port) && !open.contains(port)) vip.add(new Vip(port, shard));
+            }
+        }
+        return new ClientPorts(ofShards, spare(values, first, shards, ofShards, others), vip);
+    }
+
+    /// What `group-ports` has more than it needs now, and then the usual ones.
+    private static List<Integer> spare(
+            Configuration values, int first, int shards, List<Integer> ofShards, Set<Integer> others) {
+        boolean areShared = ofShards.isEmpty() && shards > 1;
+        if (areShared) return List.of();
+        var given = values.get(Keys.GROUP_PORTS).orElse(List.of());
+        var spare = new ArrayList<>(given.subList(Math.min(given.size(), shards - 1), given.size()));
+        int port = spare.isEmpty() ? ofShards.isEmpty() ? first : ofShards.getLast() : spare.getLast();
+        while (spare.size() < NodeConfig.MAX_SHARDS - shards && (port += STEP) <= HIGHEST)
+            if (!others.contains(port) && !ofShards.contains(port)) spare.add(port);
+        return spare;
+    }
+
+    private static List<Integer> ofShards(Configuration values, int first, int shards, Set<Integer> others)
+            throws ConfigException {
+        if (shards == 1) return List.of();
+        var given = values.get(Keys.GROUP_PORTS);
+        if (given.isPresent()) return given(given.get(), first, shards);
+        var usual = usual(first, shards);
+        // An existing configuration may use these ports for something else; then nothing changes for it.
+        boolean areFree = usual.getLast() <= HIGHEST && usual.stream().skip(1).noneMatch(port -> others.contains(port));
+        return areFree ? usual : List.of();
+    }
+
+    private static List<Integer> usual(int first, int shards) {
+        return IntStream.range(0, shards)
+                .map(shard -> first + STEP * shard)
+                .boxed()
+                .toList();
+    }
+
+    private static List<Integer> given(List<Integer> given, int first, int shards) throws ConfigException {
+        if (given.isEmpty()) return List.of();
+        if (given.size() < shards - 1)
+            throw new ConfigException("group-ports has " + given.size() + " ports for the " + (shards - 1)
+                    + " broker names after the first: name one for each, or none");
+        var all = new ArrayList<>(List.of(first));
+        all.addAll(given.subList(0, shards - 1));
+        return all;
+    }
+
+    /// Also those for shards that come later: a node could not start with them then.
+    private static void check(int first, List<Integer> given, Set<Integer> otherMembers) throws ConfigException {
+        var all = new ArrayList<>(List.of(first));
+        all.addAll(given);
+        if (new HashSet<>(all).size() < all.size())
+            throw new ConfigException("group-ports names a port twice, or that of broker-listen: " + given);
+        checkVip(all, otherMembers);
+    }
+
+    /// Older clients and the Dashboard go 2 ports below the one they are told, whether the node listens there
+    /// or not. If clients reach another broker name or member there, their messages and offsets go astray
+    /// without an error.
+    private static void checkVip(List<Integer> ports, Set<Integer> otherMembers) throws ConfigException {
+        for (int port : ports.stream().skip(1).toList()) {
+            for (int neighbour : new int[] {port - VIP_STEP, port + VIP_STEP}) {
+                if (!ports.contains(neighbour) && !otherMembers.contains(neighbour)) continue;
+                throw new ConfigException("group-ports has " + port + ", which is 2 from " + neighbour
+                        + " where clients reach another broker: those that use RocketMQ's VIP channel would mistake"
+                        + " one for the other. Choose ports that are not 2 apart, as group-ports = "
+                        + usual(ports.getFirst(), ports.size()).stream()
+                                .skip(1)
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(",")));
+            }
+        }
+    }
+
+    /// Default ports for all shards of a member whose first shard is at `broker`.
+    static List<Integer> usual(Address broker, int shards) {
+        return usual(broker.port(), shards);
+    }
+}

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.api.answer.NodeSettings;
+import io.trijet.environment.Address;
+import io.trijet.replication.ReplicationMode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// The value and source of every key. A flag wins over the environment, the environment over the file, the
+/// file over the default. Immutable; reports all problems at once.
+public final class Configuration {
+    /// Mark of keys that may change while a node runs, in the list of all keys.
+    static final String LIVE = " [while running]";
+
+    private final Map<String, Entry> entries;
+    private final List<String> notes;
+
+    /// A value as text and parsed; `source` tells where it was set.
+    private record Entry(Key<?> key, String text, String source, Object value) {}
+
+    private Configuration(Map<String, Entry> entries, List<String> notes) {
+        this.entries = entries;
+        this.notes = List.copyOf(notes);
+    }
+
+    /// Reads the file (none if null) and combines it with environment and flags.
+    public static Configuration load(@Nullable Path file, Map<String, String> environment, Map<String, String> flags)
+            throws ConfigException {
+        return of(
+                file == null ? "" : file.toString(),
+                file == null ? Map.of() : ConfigFile.read(file),
+                environment,
+                flags);
+    }
+
+    static Configuration of(
+            String fileName, Map<String, String> file, Map<String, String> environment, Map<String, String> flags)
+            throws ConfigException {
+        var problems = new ArrayList<String>();
+        var notes = new ArrayList<String>();
+        var names = new KeyNames();
+        var ofFlags = names.meant("flag -D", flags, problems, notes);
+        var ofFile = names.meant("file " + fileName, file, problems, notes);
+        var ofEnvironment = ServiceLinks.removed(environment, notes);
+        var entries = new LinkedHashMap<String, Entry>();
+        for (var key : Keys.all()) {
+            try {
+                entries.put(key.name(), entry(key, fileName, ofFile, ofEnvironment, ofFlags));
+            } catch (ConfigException e) {
+                problems.add(e.getMessage());
+            }
+        }
+        if (!problems.isEmpty()) throw new ConfigException(problems);
+        standAlone(entries);
+        findSelf(entries);
+        return new Configuration(entries, notes);
+    }
+
+    /// RocketMQ's `brokerRole = ASYNC_MASTER` is also the role of a broker without slaves.
+    private static void standAlone(Map<String, Entry> entries) throws ConfigException {
+        var mode = Objects.requireNonNull(entries.get(Keys.MODE.name()));
+        boolean isMaster =
+                mode.value() == ReplicationMode.ASYNC && mode.source().endsWith(" brokerRole");
+        if (isMaster
+                && Objects.requireNonNull(entries.get(Keys.MEMBERS.name()))
+                        .text()
+                        .isEmpty())
+            entries.put(Keys.MODE.name(), read(Keys.MODE, "single", mode.source() + ", without members"));
+    }
+
+    /// Lets all members on several machines use the same file: the node is the member whose address this
+    /// machine has, and clients reach it there.
+    private static void findSelf(Map<String, Entry> entries) throws ConfigException {
+        boolean isNamed = !isDefault(entries, Keys.NODE);
+        boolean isReached = !isDefault(entries, Keys.BROKER_LISTEN) || !isDefault(entries, Keys.BROKER_HOST);
+        if (isNamed && isReached) return;
+        var members = new LinkedHashMap<>(value(entries, Keys.MEMBERS));
+        value(entries, Keys.MEMBER_ADDRESS).ifPresent(own -> members.putIfAbsent(value(entries, Keys.NODE), own));
+        var found = OwnMember.of(members, OwnMember::isHere);
+        if (found.isEmpty() || (isNamed && !found.get().getKey().equals(value(entries, Keys.NODE)))) return;
+        var source = "its address in members";
+        if (!isNamed)
+            entries.put(Keys.NODE.name(), read(Keys.NODE, found.get().getKey().name(), source));
+        if (isReached) return;
+        var member = found.get().getValue();
+        // The other members tell clients the same port.
+        var broker = new Address(member.host(), member.port() - 1);
+        entries.put(Keys.BROKER_LISTEN.name(), read(Keys.BROKER_LISTEN, broker.toString(), source));
+        if (!isDefault(entries, Keys.NAMESRV_LISTEN)) return;
+        var port = value(entries, Keys.NAMESRV_LISTEN).orElseThrow().port();
+        entries.put(
+                Keys.NAMESRV_LISTEN.name(),
+                read(Keys.NAMESRV_LISTEN, new Address(member.host(), port).toString(), source));
+    }
+
+    private static boolean isDefault(Map<String, Entry> entries, Key<?> key) {
+        return Objects.requireNonNull(entries.get(key.name())).source().equals("default");
+    }
+
+    private static <T> T value(Map<String, Entry> entries, Key<T> key) {
+        @SuppressWarnings("unchecked") // Read by this very key.
+        var value = (T) Objects.requireNonNull(entries.get(key.name())).value();
+        return value;
+    }
+
+    private static Entry entry(
+            Key<?> key,
+            String fileName,
+            Map<String, String> file,
+            Map<String, String> environment,
+            Map<String, String> flags)
+            throws ConfigException {
+        var fromFlag = layer(key, flags, "flag -D ");
+        if (fromFlag != null) return fromFlag;
+        var variable = environment.get(key.environmentName());
+        if (variable != null) return read(key, variable, "environment " + key.environmentName());
+        var fromFile = layer(key, file, "file " + fileName + " ");
+        if (fromFile != null) return fromFile;
+        return read(key, key.defaultText(), "default");
+    }
+
+    /// The layer's value for this key; null if it has none.
+    private static @Nullable Entry layer(Key<?> key, Map<String, String> values, String source) throws ConfigException {
+        Entry found = null;
+        var own = values.get(key.name());
+        if (own != null) found = read(key, own, source + key.name());
+        for (var alias : key.aliases()) {
+            var text = values.get(alias.name());
+            if (text == null) continue;
+            var translated = read(key, text, source + alias.name(), alias.translation());
+            if (found != null && !found.text().equals(translated.text())) {
+                throw new ConfigException(found.source() + " says " + found.text() + " and " + translated.source()
+                        + " says " + translated.text() + ": both mean " + key.name() + ", keep one");
+            }
+            found = translated;
+        }
+        return found;
+    }
+
+    private static Entry read(Key<?> key, String text, String source) throws ConfigException {
+        return read(key, text, source, UnaryOperator.identity());
+    }
+
+    private static Entry read(Key<?> key, String text, String source, UnaryOperator<String> translation)
+            throws ConfigException {
+        try {
+            var meant = translation.apply(key.meant(text));
+            return new Entry(key, meant, source, key.read(meant));
+        } catch (NumberFormatException e) {
+            throw new ConfigException(source + " = '" + text + "' (" + key.name() + "): expected a number", e);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(source + " = '" + text + "' (" + key.name() + "): " + e.getMessage(), e);
+        }
+    }
+
+    /// With what the cluster has set while it runs, for all nodes and then for this one, which count more than all
+    /// else. What is no key here, or not one that may change, changes nothing: a node of another version knows it.
+    Configuration with(Map<String, String> cluster, Map<String, String> node) {
+        var changed = new LinkedHashMap<>(entries);
+        for (var key : Keys.all()) {
+            if (!key.isLive()) continue;
+            change(changed, key, cluster.get(key.name()), NodeSettings.CLUSTER);
+            change(changed, key, node.get(key.name()), NodeSettings.NODE);
+        }
+        return new Configuration(changed, notes);
+    }
+
+    private static void change(Map<String, Entry> entries, Key<?> key, @Nullable String text, String source) {
+        if (text == null) return;
+        try {
+            entries.put(key.name(), read(key, text, source));
+        } catch (ConfigException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /// What these values say for the key, under any of its names, in the notation of the file; null if nothing.
+    static @Nullable String text(Key<?> key, Map<String, String> values) throws ConfigException {
+        var found = layer(key, values, "");
+        return found == null ? null : found.text();
+    }
+
+    /// Each key's value, for programs.
+    public List<NodeSettings.Setting> settings() {
+        return entries.values().stream()
+                .map(entry -> new NodeSettings.Setting(
+                        entry.key().name(),
+                        entry.text(),
+                        entry.source(),
+                        entry.key().isLive()))
+                .toList();
+    }
+
+    public <T> T get(Key<T> key) {
+        return value(entries, key);
+    }
+
+    /// Whether nobody set it.
+    public boolean isDefault(Key<?> key) {
+        return isDefault(entries, key);
+    }
+
+    /// The source of the value, for messages.
+    public String source(Key<?> key) {
+        return entry(key).source();
+    }
+
+    private Entry entry(Key<?> key) {
+        var entry = entries.get(key.name());
+        if (entry == null) throw new IllegalStateException("key " + key + " is not in the catalogue");
+        return entry;
+    }
+
+    /// Settings that were accepted but have no effect.
+    public List<String> notes() {
+        return notes;
+    }
+
+    /// One line per key with value and source, then the ignored settings.
+    public String print() {
+        var text = new StringBuilder();
+        for (var entry : entries.values()) {
+            var line = entry.key().name() + " = " + entry.text();
+            text.append(String.format("%-44s # %s%n", line, entry.source()));
+        }
+        for (var note : notes) text.append("# ").append(note).append(System.lineSeparator());
+        return text.toString();
+    }
+
+    /// One line per key with default and meaning.
+    public static String reference() {
+        var text = new StringBuilder();
+        for (var key : Keys.all()) {
+            var names = new ArrayList<String>();
+            for (var alias : key.aliases()) names.add(alias.name());
+            var also = names.isEmpty() ? "" : " (RocketMQ: " + String.join(", ", names) + ")";
+            var line = key.name() + " = " + key.defaultText();
+            var live = key.isLive() ? LIVE : "";
+            text.append(String.format("  %-36s %s%s%s%n", line, key.meaning(), also, live));
+        }
+        return text.toString();
+    }
+}

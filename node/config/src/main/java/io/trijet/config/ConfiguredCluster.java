@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.protocol.config.ClusterAddresses;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Addresses of the cluster for commands that talk to it: found as the tools find them
+/// (`Connections`), without reading secrets.
+public final class ConfiguredCluster {
+    private ConfiguredCluster() {}
+
+    /// As the named file says, or the usual one if it is there and may be read.
+    public static Optional<ClusterAddresses> find(Optional<Path> named) throws ConfigException {
+        var file =
+                named.or(() -> Optional.of(Path.of(ClusterAddresses.USUAL_FILE)).filter(Files::isReadable));
+        if (file.isEmpty()) return Optional.empty();
+        try {
+            return Optional.of(ClusterAddresses.of(ConfigFile.read(file.get()), System.getenv()));
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(file.get() + " does not tell where the cluster is: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.config.RocketKeys.Answer;
+import io.trijet.protocol.config.ConfigText;
+import io.trijet.protocol.config.ConfigText.Remark;
+import io.trijet.protocol.config.ConfigText.Setting;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// A node's configuration file, made from one of a RocketMQ broker or name server.
+///
+/// Each line that applies is written with the node's own key, in its place. The others are comments with the reason;
+/// those that need a decision begin with `TO_DO`.
+final class ConvertedFile {
+    static final String TO_DO = "# To do: ";
+
+    private final KeyNames names = new KeyNames();
+    private final Map<String, Key<?>> keys = new HashMap<>();
+    private final Map<String, Key.Alias> aliases = new HashMap<>();
+    /// The settings of the old file, by their names in any letter case.
+    private final Map<String, String> old = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+    private final Map<String, String> written = new HashMap<>();
+    private final List<String> lines = new ArrayList<>();
+
+    private ConvertedFile(ConfigText text) {
+        for (var key : Keys.all()) {
+            keys.put(key.name(), key);
+            for (var alias : key.aliases()) {
+                keys.put(alias.name(), key);
+                aliases.put(alias.name(), alias);
+            }
+        }
+        text.settings().forEach(setting -> old.put(setting.name(), setting.value()));
+    }
+
+    static String of(ConfigText text) {
+        var file = new ConvertedFile(text);
+        for (var line : text.lines()) {
+            switch (line) {
+                case Remark(var remark) -> file.lines.add(remark);
+                case Setting setting -> file.add(setting);
+            }
+        }
+        file.addAddresses();
+        return file.lines.stream().collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private void add(Setting setting) {
+        var spelled = names.spelled(setting.name());
+        if (spelled.isEmpty()) {
+            toDo(setting, names.unknown(setting.name()));
+            return;
+        }
+        var answer = RocketKeys.answer(spelled.get(), setting.value());
+        if (answer.isEmpty()) {
+            translate(setting, spelled.get());
+            return;
+        }
+        switch (answer.get()) {
+            case Answer.Ignored(var reason) -> comment(setting, reason);
+            case Answer.Refused(var advice) -> toDo(setting, advice);
+            case Answer.Replaced(var key, var value, var _) -> translate(new Setting(key, value), key);
+        }
+    }
+
+    private void translate(Setting setting, String name) {
+        var key = Objects.requireNonNull(keys.get(name));
+        boolean isOfNameServer = name.equals("listenPort") && !isOfBroker();
+        if (isOfNameServer) write(setting, Keys.NAMESRV_LISTEN, "0.0.0.0:" + setting.value());
+        else if (name.equals("brokerRole") && old.containsKey("enableDLegerCommitLog"))
+            comment(setting, "enableDLegerCommitLog says the mode");
+        else if (isAlone(name, setting)) write(setting, key, "single");
+        else translate(setting, key, name);
+    }
+
+    private void translate(Setting setting, Key<?> key, String name) {
+        try {
+            var meant = key.meant(setting.value());
+            var alias = aliases.get(name);
+            var value = alias == null ? meant : alias.translation().apply(meant);
+            key.read(value);
+            write(setting, key, value);
+        } catch (NumberFormatException _) {
+            toDo(setting, "expected a number");
+        } catch (IllegalArgumentException e) {
+            toDo(setting, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// `ASYNC_MASTER` is also the role of a broker without slaves.
+    private boolean isAlone(String name, Setting setting) {
+        return name.equals("brokerRole")
+                && setting.value().toUpperCase(Locale.ROOT).contains("ASYNC_MASTER")
+                && !old.containsKey("members");
+    }
+
+    private boolean isOfBroker() {
+        return old.keySet().stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .anyMatch(name -> name.startsWith("broker") || name.startsWith("storepath"));
+    }
+
+    private void write(Setting setting, Key<?> key, String value) {
+        var before = written.putIfAbsent(key.name(), value);
+        if (before == null) lines.add(key.name() + " = " + quoted(value));
+        else if (before.equals(value)) comment(setting, "said above");
+        else toDo(setting, key.name() + " is " + before + " above: keep one");
+    }
+
+    /// Where the value itself has what would begin a comment.
+    private static String quoted(String value) {
+        return value.matches("(?s).*(^|\\s)#.*") ? "\"" + value + "\"" : value.replace("\\", "\\\\");
+    }
+
+    private void comment(Setting setting, String reason) {
+        lines.add("# " + setting.name() + " = " + setting.value() + ": " + reason);
+    }
+
+    private void toDo(Setting setting, String what) {
+        lines.add(TO_DO + setting.name() + " = " + setting.value() + ": " + what);
+    }
+
+    /// RocketMQ listens at all addresses of a machine; a node by itself only for programs on the same machine.
+    private void addAddresses() {
+        if (written.containsKey(Keys.MEMBERS.name()) || written.containsKey(Keys.BROKER_LISTEN.name())) return;
+        var port = written.getOrDefault(Keys.LISTEN_PORT.name(), "10911");
+        lines.add("");
+        if (written.containsKey(Keys.BROKER_HOST.name())) {
+            lines.add("# As RocketMQ: at all addresses of this machine.");
+            lines.add("broker-listen = 0.0.0.0:" + port);
+            if (!written.containsKey(Keys.NAMESRV_LISTEN.name())) lines.add("namesrv-listen = 0.0.0.0:9876");
+        } else {
+            lines.add("# Only programs on this machine reach the node. For others write its address:");
+            lines.add("# broker-listen = HOST:" + port);
+            lines.add("# namesrv-listen = HOST:9876");
+        }
+    }
+}

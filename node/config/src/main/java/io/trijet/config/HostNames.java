@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.environment.Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+
+/// Resolves the host names in a configuration once, when it is read, because messages and their ids contain IP
+/// addresses.
+final class HostNames {
+    private HostNames() {}
+
+    /// The address with an IP address for its host name. `source` names the setting in error messages.
+    static Address resolved(Address address, String source) throws ConfigException {
+        var host = address.host();
+        if (host.startsWith("[") || host.equals("localhost")) return address;
+        boolean isIpv6 = host.indexOf(':') >= 0;
+        if (isIpv6) return new Address("[" + host + "]", address.port());
+        try {
+            return new Address(text(InetAddress.getByName(host)), address.port());
+        } catch (UnknownHostException e) {
+            throw new ConfigException(
+                    source + ": this machine finds no IP address for the host '" + host
+                            + "': write the IP address, or add the name to DNS or /etc/hosts",
+                    e);
+        }
+    }
+
+    private static String text(InetAddress ip) {
+        var text = ip.getHostAddress();
+        return text.indexOf(':') >= 0 ? "[" + text + "]" : text;
+    }
+
+    /// False for a name that cannot be resolved.
+    static boolean isLoopback(Address address) {
+        try {
+            return InetAddress.getByName(address.host()).isLoopbackAddress();
+        } catch (UnknownHostException _) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.protocol.config.WrittenValue;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// A configuration key: name, meaning, default in the notation of the file, and parser. `reader` throws
+/// `IllegalArgumentException` with the expected form.
+public final class Key<T> {
+    private final String name;
+    private final String defaultText;
+    private final String meaning;
+    private final Function<String, T> reader;
+    private final List<Alias> aliases = new ArrayList<>();
+    private UnaryOperator<String> meant = WrittenValue::plain;
+    private boolean isLive;
+
+    /// RocketMQ's name for the same setting, and the conversion of its values.
+    record Alias(String name, UnaryOperator<String> translation) {}
+
+    Key(String name, String defaultText, String meaning, Function<String, T> reader) {
+        this.name = name;
+        this.defaultText = defaultText;
+        this.meaning = meaning;
+        this.reader = reader;
+    }
+
+    Key<T> alias(String rocketName, UnaryOperator<String> translation) {
+        aliases.add(new Alias(rocketName, translation));
+        return this;
+    }
+
+    Key<T> alias(String rocketName) {
+        return alias(rocketName, UnaryOperator.identity());
+    }
+
+    /// A key whose value is the path of a file or directory.
+    Key<T> ofPath() {
+        meant = Key::path;
+        return this;
+    }
+
+    /// A key whose value may change while the node runs. Never one of a path, an address or a permission.
+    Key<T> live() {
+        isLive = true;
+        return this;
+    }
+
+    boolean isLive() {
+        return isLive;
+    }
+
+    private static String path(String text) {
+        return WrittenValue.path(text, System.getProperty("user.home"), Key::isThere);
+    }
+
+    private static boolean isThere(String path) {
+        try {
+            return !path.isEmpty() && Files.exists(Path.of(path));
+        } catch (InvalidPathException _) {
+            return false;
+        }
+    }
+
+    /// Cleans a value as it was written (`WrittenValue`).
+    String meant(String text) {
+        return meant.apply(text);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    String defaultText() {
+        return defaultText;
+    }
+
+    public String meaning() {
+        return meaning;
+    }
+
+    List<Alias> aliases() {
+        return aliases;
+    }
+
+    /// An `IllegalArgumentException` says what is wrong with the text.
+    public T read(String text) {
+        return reader.apply(text);
+    }
+
+    /// The environment variable that sets it.
+    String environmentName() {
+        return "TRIJET_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

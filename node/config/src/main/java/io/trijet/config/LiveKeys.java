@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The keys that may change while a node runs, as operators write them. Pure.
+///
+/// Names and values are those of the configuration file, with RocketMQ's for the same, and are refused with its
+/// words.
+final class LiveKeys {
+    private LiveKeys() {}
+
+    /// The values by the keys' own names, in the notation of the file. Reports all problems at once.
+    static SortedMap<String, String> values(Map<String, String> given) throws ConfigException {
+        var problems = new ArrayList<String>();
+        var meant = new KeyNames().meant("not changed", given, problems, problems);
+        var values = new TreeMap<String, String>();
+        for (var key : Keys.all()) {
+            try {
+                var text = Configuration.text(key, meant);
+                if (text == null) continue;
+                if (key.isLive()) values.put(key.name(), text);
+                else problems.add(needsRestart(key));
+            } catch (ConfigException e) {
+                problems.add(e.getMessage());
+            }
+        }
+        if (!problems.isEmpty()) throw new ConfigException(problems);
+        return values;
+    }
+
+    /// The own name of the key that is called so.
+    static String key(String name) {
+        var names = new KeyNames();
+        var spelled = names.spelled(name).orElse(name);
+        for (var key : Keys.all()) {
+            boolean isMeant = key.name().equals(spelled)
+                    || key.aliases().stream().anyMatch(alias -> alias.name().equals(spelled));
+            if (isMeant && key.isLive()) return key.name();
+            if (isMeant) throw new IllegalArgumentException(needsRestart(key));
+        }
+        throw new IllegalArgumentException(names.unknown(name));
+    }
+
+    private static String needsRestart(Key<?> key) {
+        return key + " is read when a node starts: write it into the node's configuration file and restart the node";
+    }
+}

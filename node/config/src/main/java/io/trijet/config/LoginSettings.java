@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.Optional;
+import javax.crypto.SecretKey;
+import javax.net.ssl.SSLContext;
+
+/// The OpenID Connect provider at which people log in, and what it calls this cluster.
+///
+/// `rolesClaim` is the claim of its tokens with a person's roles; dots lead into objects. `tls` is set where the
+/// provider's certificate is not from a public issuer. `key` seals what browsers keep: nodes that have the same one
+/// know each other's people.
+public record LoginSettings(
+        URI issuer,
+        String clientId,
+        Optional<String> clientSecret,
+        String rolesClaim,
+        Optional<SSLContext> tls,
+        SecretKey key) {
+    /// Throws `IllegalArgumentException` unless what is asked there stays secret: HTTPS, or plain HTTP on this
+    /// machine.
+    public static URI checked(URI uri) {
+        boolean isSecret = "https".equals(uri.getScheme()) || ("http".equals(uri.getScheme()) && isLoopback(uri));
+        if (uri.getHost() == null || !isSecret)
+            throw new IllegalArgumentException("expected https://..., or http:// on this machine");
+        return uri;
+    }
+
+    /// By its address, or the name that every machine has for itself: no name server is believed.
+    private static boolean isLoopback(URI uri) {
+        var host = String.valueOf(uri.getHost());
+        if (host.equals("localhost")) return true;
+        try {
+            return host.matches("[0-9.]+|\\[[0-9a-fA-F:]+]")
+                    && InetAddress.getByName(host).isLoopbackAddress();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /// Never shows secrets.
+    @Override
+    public String toString() {
+        return "login at " + issuer + " as " + clientId;
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.api.ApiTls;
+import io.trijet.api.PemFile;
+import io.trijet.api.remoting.CallerIdentity;
+import io.trijet.environment.Address;
+import io.trijet.protocol.access.Credentials;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/// Keys for registering with name servers of Apache RocketMQ, and for its brokers that register here. `docs/migrate.md`
+/// shows what for.
+final class RegistrationKeys {
+    private static final String HINT = "register-with-trust = FILE names its issuer";
+
+    static final Key<List<Address>> NAME_SERVERS = new Key<>(
+            "register-with",
+            "",
+            "name servers of Apache RocketMQ that are told of this cluster's broker names, as host:9876;host:9876",
+            RegistrationKeys::addresses);
+    static final Key<Optional<Path>> USER_FILE = new Key<>(
+                    "register-with-user-file",
+                    "",
+                    "file of mode 600 with accessKey and secretKey, for name servers that ask for a user",
+                    Keys::path)
+            .ofPath();
+    static final Key<Optional<Path>> TRUST = new Key<>(
+                    "register-with-trust",
+                    "",
+                    "PEM file with the issuers of these name servers' certificates: they are spoken to in TLS",
+                    Keys::path)
+            .ofPath();
+
+    static final Key<Boolean> FOREIGN_BROKERS = new Key<>(
+            "foreign-brokers",
+            "false",
+            "brokers of Apache RocketMQ may register with this node's name server, so that its clients find them",
+            Keys::truth);
+
+    private RegistrationKeys() {}
+
+    static List<Key<?>> all() {
+        return List.of(NAME_SERVERS, USER_FILE, TRUST, FOREIGN_BROKERS);
+    }
+
+    /// `shareAddress`: several broker names have one address for clients.
+    static RegistrationSettings settings(Configuration values, boolean shareAddress) throws ConfigException {
+        var nameServers = values.get(NAME_SERVERS);
+        if (nameServers.isEmpty()) return RegistrationSettings.NONE;
+        if (shareAddress)
+            throw new ConfigException(
+                    "register-with needs an address for each broker name, because name servers tell brokers"
+                            + " apart by it: set group-ports to free ports");
+        var identity = new CallerIdentity(user(values.get(USER_FILE)), tls(values.get(TRUST)), HINT);
+        return new RegistrationSettings(nameServers, identity);
+    }
+
+    private static List<Address> addresses(String text) {
+        return Stream.of(text.split("[;,]", -1))
+                .map(String::strip)
+                .filter(part -> !part.isEmpty())
+                .map(Address::parse)
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<Credentials> user(Optional<Path> file) throws ConfigException {
+        return file.isEmpty() ? Optional.empty() : Optional.of(AccessKeys.credentials(USER_FILE.name(), file.get()));
+    }
+
+    private static Optional<SSLContext> tls(Optional<Path> trust) throws ConfigException {
+        if (trust.isEmpty()) return Optional.empty();
+        try {
+            var context = SSLContext.getInstance("TLS");
+            var issuers = PemFile.read(trust.get()).certificates();
+            context.init(null, ApiTls.trusting(issuers).getTrustManagers(), null);
+            return Optional.of(context);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new ConfigException(TRUST.name() + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import java.time.Duration;
+
+/// Limits for client connections. Each closes or slows only the connection that reaches it.
+///
+/// - `connections`: maximum number; a further one is closed at once.
+/// - `filesKept`: open files that are reserved for the node itself, because a log that cannot open its next
+///   file ends the node.
+/// - `frameBytes`: the longest frame, its length field included.
+/// - `unfinishedBytes`: total memory of incomplete frames of a loop's connections.
+/// - `frameDeadline`: maximum time from a frame's first byte to its last.
+/// - `idle`: a connection without traffic for so long is closed.
+/// - `pauseBytes`: if more waits for a client, its requests are not read until it has read its answers.
+/// - `outboundBytes`: if more waits for a client, it is closed.
+/// - `totalOutboundBytes`: if more waits for all clients of a loop together, requests of clients with more
+///   than `FAIR_BYTES` waiting are not read.
+/// - `stalled`: a client that reads nothing for so long while answers wait is closed.
+public record RemotingLimits(
+        int connections,
+        int filesKept,
+        int frameBytes,
+        long unfinishedBytes,
+        Duration frameDeadline,
+        Duration idle,
+        int pauseBytes,
+        long outboundBytes,
+        Duration stalled,
+        long totalOutboundBytes) {
+    public static final RemotingLimits DEFAULT = new RemotingLimits(
+            10_000,
+            512,
+            16 << 20,
+            64L << 20,
+            Duration.ofSeconds(30),
+            Duration.ofSeconds(120),
+            4 << 20,
+            64L << 20,
+            Duration.ofSeconds(60),
+            64L << 20);
+
+    /// Each client may have so much waiting, whatever the total is.
+    private static final int FAIR_BYTES = 16 << 10;
+
+    /// Maximum number of clients for this limit of open files.
+    public long connectionsWith(long openFiles) {
+        return Math.clamp(openFiles - filesKept, 0, connections);
+    }
+
+    /// True if a client with `queued` waiting bytes, out of `total` for all, must read before it may send more
+    /// requests.
+    public boolean isCrowded(long queued, long total) {
+        return total > totalOutboundBytes && queued > FAIR_BYTES;
+    }
+
+    /// The most memory that the answers for all clients of a loop take before a connection is closed.
+    public long maxCopiedBytes() {
+        return 2 * Math.max(totalOutboundBytes, outboundBytes);
+    }
+
+    public RemotingLimits {
+        if (connections < 1) throw new IllegalArgumentException("max-connections must be at least 1");
+        if (filesKept < 0) throw new IllegalArgumentException("files-kept must not be negative");
+        if (frameBytes < 1024) throw new IllegalArgumentException("frame-limit must be at least 1 KiB");
+        if (unfinishedBytes < frameBytes) {
+            throw new IllegalArgumentException("unfinished-limit must be at least frame-limit " + frameBytes);
+        }
+        if (totalOutboundBytes < pauseBytes) {
+            throw new IllegalArgumentException("outbound-total must be at least outbound-pause " + pauseBytes);
+        }
+        if (outboundBytes < pauseBytes) {
+            throw new IllegalArgumentException("outbound-limit must be at least outbound-pause " + pauseBytes);
+        }
+    }
+}

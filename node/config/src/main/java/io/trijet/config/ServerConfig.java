@@ -1,0 +1,401 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.Limits;
+import io.trijet.replication.ReplicationConfig;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.runtime.ClusterSecret;
+import io.trijet.runtime.MemberAddresses;
+import io.trijet.runtime.archive.ArchiveSettings;
+import io.trijet.runtime.tls.TlsSettings;
+import io.trijet.shard.config.AutoCreation;
+import io.trijet.shard.config.LiveSettings;
+import io.trijet.shard.config.NameServerSettings;
+import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.config.NodeConfig.Member;
+import io.trijet.shard.config.TransactionLimits;
+import io.trijet.shard.timer.DelayLimits;
+import io.trijet.storage.DivergedLimits;
+import io.trijet.storage.Retention;
+import io.trijet.storage.ScrubConfig;
+import io.trijet.storage.StorageConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// The checked configuration of one node, divided into what each part needs.
+///
+/// `members` keep the order in which they were written: it numbers the nodes, and the first one leads a new
+/// cluster.
+public record ServerConfig(
+        NodeConfig node,
+        MemberAddresses memberAddresses,
+        Listening listening,
+        RemotingLimits remoting,
+        Path data,
+        Loops loops,
+        TlsSettings tls,
+        RegistrationSettings registration,
+        Optional<LoginSettings> login,
+        Optional<ArchiveSettings> archive,
+        NodeChanges changes,
+        ChangedConfiguration configuration) {
+    private static final int DEFAULT_MEMBER_PORT = 10_912;
+    private static final int USUAL_GRPC_PORT = 8081;
+    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
+
+    /// Addresses on which this node listens; the member address is in `members`. `openPages` of HTTP need no user.
+    public record Listening(
+            Address broker,
+            List<ClientAddress> more,
+            Optional<ClientAddress> grpc,
+            Optional<Address> nameServer,
+            Address http,
+            Set<String> openPages,
+            boolean trustsLocalCallers) {
+        public Listening {
+            more = List.copyOf(more);
+            openPages = Set.copyOf(openPages);
+        }
+    }
+
+    /// An address for clients of one shard, by its number. If it is optional, the node also starts without it.
+    public record ClientAddress(Address listen, int shard, boolean isOptional) {}
+
+    /// `areAllowed`: operators may change the nodes of the cluster by this one. `isNew`: `members` does not name this
+    /// node. `asks`: a new node asks to be taken into the cluster.
+    public record NodeChanges(boolean areAllowed, boolean isNew, boolean asks) {}
+
+    /// Number of event loops, and how many requests may wait to change to the loop of a lane.
+    public record Loops(int count, int laneLimit) {
+        public Loops {
+            if (count < 1 || count > 64) throw new IllegalArgumentException("loops must be 1 to 64, was " + count);
+            if (laneLimit < 1) throw new IllegalArgumentException("lane-limit must be at least 1, was " + laneLimit);
+        }
+    }
+
+    /// Checks all settings together. `clusterId` is used if the configuration has none: the one in the data
+    /// directory, or a new one.
+    public static ServerConfig of(Configuration values, String clusterId) throws ConfigException {
+        try {
+            var members = members(values);
+            var broker = broker(values);
+            var ports = ports(values, members, broker);
+            return new ServerConfig(
+                    node(values, clusterId, members, broker, ports),
+                    memberAddresses(values, clusterId, members),
+                    listening(values, broker, ports),
+                    remoting(values),
+                    values.get(Keys.DATA),
+                    new Loops(values.get(Keys.LOOPS), values.get(Keys.LANE_LIMIT)),
+                    TlsKeys.settings(values),
+                    RegistrationKeys.settings(
+                            values,
+                            shards(values).size() > 1 && ports.ofShards().isEmpty()),
+                    LoginKeys.settings(values, secret(values)),
+                    ArchiveKeys.settings(values),
+                    changes(values),
+                    new ChangedConfiguration(values));
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /// A size that must fit an int.
+    private static int size(Configuration values, Key<Long> key) {
+        long size = values.get(key);
+        if (size <= Integer.MAX_VALUE) return (int) size;
+        throw new IllegalArgumentException(
+                key.name() + " must be at most " + Integer.MAX_VALUE + " bytes, was " + size);
+    }
+
+    private static SequencedMap<NodeId, Address> members(Configuration values) throws ConfigException {
+        var members = values.get(Keys.MEMBERS);
+        var self = values.get(Keys.NODE);
+        if (members.size() > NodeConfig.MAX_FORMED)
+            throw new ConfigException(
+                    "members names " + members.size() + " nodes, and a cluster is formed with at most "
+                            + NodeConfig.MAX_FORMED + ": name any so many, the others are known once they have joined");
+        if (members.containsKey(self)) return members;
+        if (!members.isEmpty()) {
+            var coming = new LinkedHashMap<>(members);
+            coming.put(self, values.get(Keys.MEMBER_ADDRESS).orElseThrow(() -> stranger(values)));
+            return coming;
+        }
+        if (values.get(Keys.MODE) != ReplicationMode.SINGLE) {
+            throw new ConfigException("mode " + values.get(Keys.MODE)
+                    + " needs members = n0@host:port,n1@host:port,... (the mode comes from "
+                    + values.source(Keys.MODE) + "; a node alone has mode single)");
+        }
+        var alone = new LinkedHashMap<NodeId, Address>();
+        alone.put(self, values.get(Keys.MEMBER_LISTEN).orElse(new Address("127.0.0.1", DEFAULT_MEMBER_PORT)));
+        return alone;
+    }
+
+    private static NodeChanges changes(Configuration values) {
+        boolean isNamed =
+                values.get(Keys.MEMBERS).isEmpty() || values.get(Keys.MEMBERS).containsKey(values.get(Keys.NODE));
+        return new NodeChanges(
+                values.get(Keys.VOTER_CHANGES), !isNamed, !isNamed && values.get(Keys.JOIN) == Keys.Joining.AUTO);
+    }
+
+    private static ConfigException stranger(Configuration values) {
+        return new ConfigException("node " + values.get(Keys.NODE) + " (" + values.source(Keys.NODE)
+                + ") is not one of members " + values.get(Keys.MEMBERS).keySet()
+                + ": correct the name or, for a node that is to be added to them, set member-address");
+    }
+
+    private static Address broker(Configuration values) throws ConfigException {
+        var listen = values.get(Keys.BROKER_LISTEN);
+        int port = values.get(Keys.LISTEN_PORT) < 0 ? listen.port() : values.get(Keys.LISTEN_PORT);
+        if (port == 0) throw new ConfigException("broker-listen needs a port: clients are told it, 0 will not do");
+        return HostNames.resolved(new Address(listen.host(), port), values.source(Keys.BROKER_LISTEN));
+    }
+
+    private static NodeConfig node(
+            Configuration values,
+            String clusterId,
+            SequencedMap<NodeId, Address> members,
+            Address broker,
+            ClientPorts ports)
+            throws ConfigException {
+        var self = values.get(Keys.NODE);
+        var own = advertised(values, broker);
+        checkIsReached(values, members, own);
+        var known = new ArrayList<Member>();
+        for (var member : members.entrySet()) {
+            var address = member.getKey().equals(self) ? own : other(values, member.getKey(), member.getValue());
+            var nameServer = values.get(Keys.NAMESRV_LISTEN)
+                    .map(listen -> new Address(address.host(), listen.port()))
+                    .orElse(address);
+            known.add(new Member(member.getKey(), address, nameServer));
+        }
+        var id = values.get(Keys.CLUSTER_ID);
+        return new NodeConfig(
+                values.get(Keys.CLUSTER),
+                id.isEmpty() ? clusterId : id,
+                self,
+                known,
+                shards(values),
+                values.get(Keys.MODE),
+                new LiveSettings(settings(values), new ChangedConfiguration(values)),
+                addresses(own, ports));
+    }
+
+    private static List<Address> addresses(Address own, ClientPorts ports) {
+        if (ports.spare().isEmpty()) return at(own, ports.ofShards());
+        var all = new ArrayList<>(ports.ofShards().isEmpty() ? List.of(own.port()) : ports.ofShards());
+        all.addAll(ports.spare());
+        return at(own, all);
+    }
+
+    private static List<Address> at(Address host, List<Integer> ports) {
+        return ports.stream().map(port -> new Address(host.host(), port)).toList();
+    }
+
+    private static Listening listening(Configuration values, Address broker, ClientPorts ports) {
+        var more = new ArrayList<ClientAddress>();
+        for (int shard = 1; shard < ports.ofShards().size(); shard++)
+            more.add(new ClientAddress(
+                    new Address(broker.host(), ports.ofShards().get(shard)), shard, false));
+        for (var vip : ports.vip())
+            more.add(new ClientAddress(new Address(broker.host(), vip.port()), vip.shard(), true));
+        return new Listening(
+                broker,
+                more,
+                grpc(values, broker),
+                values.get(Keys.NAMESRV_LISTEN),
+                values.get(Keys.HTTP_LISTEN),
+                values.get(AccessKeys.HTTP_OPEN),
+                values.get(AccessKeys.HTTP_TRUST_LOCAL));
+    }
+
+    private static Optional<ClientAddress> grpc(Configuration values, Address broker) {
+        var written = values.get(Keys.GRPC_LISTEN);
+        if (written.equalsIgnoreCase("none")) return Optional.empty();
+        boolean isUsual = written.isEmpty();
+        var listen = isUsual ? new Address(broker.host(), USUAL_GRPC_PORT) : Address.parse(written);
+        return Optional.of(new ClientAddress(listen, 0, isUsual));
+    }
+
+    /// Avoids the known ports of members on the same machine.
+    private static ClientPorts ports(Configuration values, SequencedMap<NodeId, Address> members, Address broker)
+            throws ConfigException {
+        int shards = shards(values).size();
+        var taken = new HashSet<Integer>();
+        var others = new HashSet<Integer>();
+        taken.add(values.get(Keys.HTTP_LISTEN).port());
+        values.get(Keys.NAMESRV_LISTEN).ifPresent(listen -> taken.add(listen.port()));
+        values.get(Keys.MEMBER_LISTEN).ifPresent(listen -> taken.add(listen.port()));
+        for (var member : members.entrySet()) {
+            var clients = other(values, member.getKey(), member.getValue());
+            boolean isSelf = member.getKey().equals(values.get(Keys.NODE));
+            if (isSelf) taken.add(member.getValue().port());
+            else if (clients.host().equals(broker.host())) {
+                taken.add(member.getValue().port());
+                taken.addAll(ClientPorts.usual(clients, shards));
+                others.add(clients.port());
+            }
+        }
+        return ClientPorts.of(values, broker.port(), shards, taken, others);
+    }
+
+    private static List<String> shards(Configuration values) {
+        var named = values.get(Keys.GROUPS);
+        return named.isEmpty() ? ShardsByMode.of(values.get(Keys.MODE)) : named;
+    }
+
+    /// The address that clients are told.
+    private static Address advertised(Configuration values, Address broker) throws ConfigException {
+        var host = values.get(Keys.BROKER_HOST);
+        if (!host.isEmpty())
+            return HostNames.resolved(new Address(host, broker.port()), values.source(Keys.BROKER_HOST));
+        if (WILDCARDS.contains(broker.host())) {
+            throw new ConfigException("broker-listen " + broker + " is every address of this machine: set broker-host"
+                    + " to the one that clients can reach");
+        }
+        return broker;
+    }
+
+    /// Refuses a loopback address for clients if members are on several machines, because clients would find
+    /// nobody there. Setting `broker-host` to it is accepted as intended.
+    private static void checkIsReached(Configuration values, SequencedMap<NodeId, Address> members, Address own)
+            throws ConfigException {
+        if (!values.get(Keys.BROKER_HOST).isEmpty() || !HostNames.isLoopback(own)) return;
+        for (var member : members.entrySet()) {
+            boolean isElsewhere =
+                    !member.getKey().equals(values.get(Keys.NODE)) && !HostNames.isLoopback(member.getValue());
+            if (!isElsewhere) continue;
+            throw new ConfigException("clients are told " + own + " (" + values.source(Keys.BROKER_LISTEN)
+                    + "), which only this machine reaches, while member " + member.getKey() + " is at "
+                    + member.getValue() + ": set broker-listen, and namesrv-listen, to an address of this machine that"
+                    + " clients reach, or broker-host = " + own.host() + " if all clients run here");
+        }
+    }
+
+    private static Address other(Configuration values, NodeId node, Address member) {
+        var named = values.get(Keys.BROKERS).get(node);
+        return named != null ? named : new Address(member.host(), member.port() - 1);
+    }
+
+    private static MemberAddresses memberAddresses(
+            Configuration values, String clusterId, SequencedMap<NodeId, Address> members) throws ConfigException {
+        var self = values.get(Keys.NODE);
+        var own = values.get(Keys.CLUSTER_ID);
+        return new MemberAddresses(
+                own.isEmpty() ? clusterId : own,
+                self,
+                values.get(Keys.MEMBER_LISTEN).orElseGet(() -> Objects.requireNonNull(members.get(self))),
+                new TreeMap<>(members),
+                secret(values));
+    }
+
+    private static Optional<ClusterSecret> secret(Configuration values) throws ConfigException {
+        var file = values.get(Keys.SECRET_FILE);
+        if (file.isEmpty()) return Optional.empty();
+        try {
+            return Optional.of(ClusterSecret.read(file.get()));
+        } catch (IOException e) {
+            throw new ConfigException("secret-file cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private static String httpUrl(Configuration values) {
+        return (values.get(TlsKeys.HTTP) ? "https://" : "http://") + values.get(Keys.HTTP_LISTEN);
+    }
+
+    private static NodeConfig.Settings settings(Configuration values) throws ConfigException {
+        var standard = Limits.DEFAULT;
+        int message = size(values, Keys.MAX_MESSAGE);
+        var protocol = new Limits(
+                size(values, Keys.FRAME_LIMIT),
+                standard.headerBytes(),
+                standard.headerFields(),
+                message,
+                standard.propertiesBytes(),
+                standard.topicChars(),
+                standard.derivedTopicChars(),
+                standard.groupChars(),
+                standard.batchMessages());
+        var timeouts = new TimeoutSettings(
+                values.get(Keys.HEARTBEAT),
+                values.get(Keys.ELECTION_TIMEOUT_MIN),
+                values.get(Keys.ELECTION_TIMEOUT_MAX));
+        var others = NodeConfig.Settings.defaults(storage(values), values.get(Keys.FLUSH));
+        var fixed = others.with(replication(values, timeouts.replication(others.replication())))
+                .with(timeouts.detector())
+                .with(protocol)
+                .with(AccessKeys.settings(values, secret(values)))
+                .with(new NameServerSettings(values.get(RegistrationKeys.FOREIGN_BROKERS), httpUrl(values)));
+        return withChanged(fixed, values);
+    }
+
+    /// With the values of those keys that may change while the node runs.
+    static NodeConfig.Settings withChanged(NodeConfig.Settings others, Configuration values) {
+        var keep = others.retention();
+        return others.with(new Retention.Limits(
+                        values.get(Keys.RETENTION),
+                        values.get(Keys.RETENTION_SIZE),
+                        keep.earlyPercent(),
+                        keep.refusePercent()))
+                .with(
+                        LimitKeys.broker(values),
+                        new AutoCreation(
+                                values.get(Keys.AUTO_CREATE_TOPICS),
+                                values.get(Keys.AUTO_CREATE_GROUPS),
+                                values.get(Keys.TOPIC_QUEUES)))
+                .with(new TransactionLimits(
+                        values.get(Keys.TRANSACTION_TIMEOUT),
+                        values.get(Keys.TRANSACTION_CHECK_INTERVAL),
+                        values.get(Keys.TRANSACTION_CHECK_MAX)))
+                .with(new DelayLimits(
+                        values.get(Keys.MESSAGE_DELAY_LEVEL),
+                        values.get(Keys.MAX_DELAY),
+                        values.get(Keys.RETRY_DELAY),
+                        values.get(Keys.RECALL_MESSAGES)));
+    }
+
+    private static ReplicationConfig replication(Configuration values, ReplicationConfig paced) {
+        var limits = paced.limits();
+        return new ReplicationConfig(
+                paced.flush(),
+                paced.pace(),
+                paced.shipping()
+                        .copying(values.get(Keys.COPY_BYTES_PER_SECOND)
+                                / shards(values).size()),
+                new ReplicationConfig.Limits(
+                        limits.inSyncLagBytes(), limits.retainedBytes(), size(values, LimitKeys.CHECKPOINT_BYTES)),
+                paced.elections());
+    }
+
+    private static StorageConfig storage(Configuration values) {
+        return StorageConfig.withSegments(values.get(Keys.SEGMENT_SIZE))
+                .withScrub(new ScrubConfig(values.get(Keys.SCRUB_BYTES_PER_SECOND), values.get(Keys.SCRUB_EVERY)))
+                .withDiverged(new DivergedLimits(values.get(Keys.DIVERGED_BYTES), values.get(Keys.DIVERGED_COUNT)))
+                .withCache(values.get(Keys.CACHE_BYTES));
+    }
+
+    private static RemotingLimits remoting(Configuration values) {
+        return new RemotingLimits(
+                values.get(Keys.MAX_CONNECTIONS),
+                values.get(Keys.FILES_KEPT),
+                size(values, Keys.FRAME_LIMIT),
+                values.get(Keys.UNFINISHED_LIMIT),
+                values.get(Keys.FRAME_DEADLINE),
+                values.get(Keys.IDLE_TIMEOUT),
+                size(values, Keys.OUTBOUND_PAUSE),
+                values.get(Keys.OUTBOUND_LIMIT),
+                values.get(Keys.STALLED_TIMEOUT),
+                values.get(Keys.OUTBOUND_TOTAL));
+    }
+}

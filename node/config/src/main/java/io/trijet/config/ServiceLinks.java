@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// Variables that Kubernetes and Docker set in a container for each service beside it, such as
+/// `REDIS_PORT=tcp://10.0.0.11:6379`. Those of a service called `trijet-broker` are named like a key of ours, and
+/// are no setting.
+final class ServiceLinks {
+    private static final Pattern ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*");
+
+    private ServiceLinks() {}
+
+    /// The environment without them. Each that is named like a key is noted.
+    static Map<String, String> removed(Map<String, String> environment, List<String> notes) {
+        var settings = new HashMap<>(environment);
+        for (var key : Keys.all()) {
+            var name = key.environmentName();
+            var value = settings.getOrDefault(name, "");
+            if (!name.endsWith("_PORT") || !ADDRESS.matcher(value).matches()) continue;
+            settings.remove(name);
+            notes.add("environment " + name + " = " + value
+                    + " is ignored: the platform sets it for a service of that name");
+        }
+        return settings;
+    }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.runtime.archive.ArchiveSettings;
+import io.trijet.runtime.archive.ArchiveSettings.Access;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class ArchiveKeysTest {
+    @TempDir
+    private Path directory;
+
+    private static Optional<ArchiveSettings> settings(String... namesAndValues) throws ConfigException {
+        var map = new HashMap<String, String>();
+        for (int i = 0; i < namesAndValues.length; i += 2) map.put(namesAndValues[i], namesAndValues[i + 1]);
+        return ServerConfig.of(Configuration.of("node.conf", map, Map.of(), Map.of()), "c1")
+                .archive();
+    }
+
+    @Test
+    void there_is_none_unless_it_is_named() throws Exception {
+        assertThat(settings()).isEmpty();
+        assertThat(settings("archive-region", "eu-central-1")).isEmpty();
+        assertThat(settings("archive", "file:///mnt/audits"))
+                .contains(new ArchiveSettings.Directory(Path.of("/mnt/audits")));
+    }
+
+    @Test
+    void a_bucket_has_a_prefix_and_a_key_whose_secret_nobody_sees() throws Exception {
+        var secret = Files.createFile(
+                directory.resolve("secret"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(secret, "very-secret\n");
+        var found = settings(
+                "archive",
+                "s3://audits/trijet/",
+                "archive-access-key",
+                "AKIA1",
+                "archive-secret-file",
+                secret.toString(),
+                "archive-endpoint",
+                "http://127.0.0.1:9000");
+        var bucket = (ArchiveSettings.Bucket) found.orElseThrow();
+        assertThat(bucket.name()).isEqualTo("audits");
+        assertThat(bucket.prefix()).isEqualTo("trijet/");
+        assertThat(bucket.endpoint()).hasToString("Optional[http://127.0.0.1:9000]");
+        assertThat(bucket.access()).isEqualTo(new Access.Key("AKIA1", "very-secret"));
+        assertThat(bucket.toString()).contains("AKIA1").doesNotContain("very-secret");
+    }
+
+    @Test
+    void nobody_asks_the_network_who_this_machine_is_unless_told_to() throws Exception {
+        var bucket = (ArchiveSettings.Bucket) settings("archive", "s3://audits").orElseThrow();
+        assertThat(bucket.access()).isEqualTo(new Access.Environment(false));
+        assertThat(bucket.prefix()).isEmpty();
+    }
+
+    @Test
+    void a_key_without_its_secret_is_refused() {
+        assertThatThrownBy(() -> settings("archive", "s3://audits", "archive-access-key", "AKIA1"))
+                .hasMessageContaining("set both archive-access-key and archive-secret-file");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "audits",
+                "s3:audits",
+                "s3://",
+                "s3://user:secret@audits/x",
+                "file://",
+                "file:///",
+                "file://host/x",
+                "ftp://x"
+            })
+    void other_places_are_refused_with_the_expected_form(String place) {
+        assertThatThrownBy(() -> settings("archive", place)).hasMessageContaining("expected s3://BUCKET/PREFIX");
+    }
+}

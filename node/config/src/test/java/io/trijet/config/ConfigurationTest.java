@@ -1,0 +1,377 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.FlushMode;
+import io.trijet.replication.ReplicationConfig;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.detector.DetectorConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConfigurationTest {
+    private static Configuration file(String... namesAndValues) throws ConfigException {
+        return Configuration.of("node.conf", map(namesAndValues), Map.of(), Map.of());
+    }
+
+    private static Map<String, String> map(String... namesAndValues) {
+        var map = new HashMap<String, String>();
+        for (int i = 0; i < namesAndValues.length; i += 2) map.put(namesAndValues[i], namesAndValues[i + 1]);
+        return map;
+    }
+
+    private static ServerConfig server(String... namesAndValues) throws ConfigException {
+        return ServerConfig.of(file(namesAndValues), "c1");
+    }
+
+    @Test
+    void without_a_word_a_single_node_listens_on_loopback() throws Exception {
+        var config = server();
+        assertThat(config.node().mode()).isEqualTo(ReplicationMode.SINGLE);
+        assertThat(config.node().self()).isEqualTo(new NodeId("n0"));
+        assertThat(config.node().clusterId()).isEqualTo("c1");
+        assertThat(config.listening().broker()).hasToString("127.0.0.1:10911");
+        assertThat(config.listening().nameServer().orElseThrow()).hasToString("127.0.0.1:9876");
+        assertThat(config.listening().http()).hasToString("127.0.0.1:8071");
+        assertThat(config.node().settings().replication().flush()).isEqualTo(FlushMode.SYNC);
+    }
+
+    @Test
+    void a_flag_wins_over_the_environment_the_environment_over_the_file_the_file_over_the_default() throws Exception {
+        var file = map("retention", "1h", "cluster", "of-the-file", "node", "n1");
+        var environment = map("TRIJET_RETENTION", "2h", "TRIJET_CLUSTER", "of-the-environment");
+        var values = Configuration.of("node.conf", file, environment, map("retention", "3h"));
+        assertThat(values.get(Keys.RETENTION)).isEqualTo(Duration.ofHours(3));
+        assertThat(values.source(Keys.RETENTION)).isEqualTo("flag -D retention");
+        assertThat(values.get(Keys.CLUSTER)).isEqualTo("of-the-environment");
+        assertThat(values.source(Keys.CLUSTER)).isEqualTo("environment TRIJET_CLUSTER");
+        assertThat(values.source(Keys.NODE)).isEqualTo("file node.conf node");
+        assertThat(values.source(Keys.FLUSH)).isEqualTo("default");
+    }
+
+    /// Kubernetes sets this in each container beside a Service named `trijet-broker`.
+    @Test
+    void the_address_of_a_service_named_like_a_key_is_no_setting() throws Exception {
+        var service = Map.of("TRIJET_BROKER_PORT", "tcp://10.0.0.11:10911");
+        var values = Configuration.of("node.conf", map("broker-port", "10999"), service, Map.of());
+        assertThat(values.get(Keys.LISTEN_PORT)).isEqualTo(10_999);
+        assertThat(values.notes()).singleElement().asString().contains("TRIJET_BROKER_PORT", "ignored");
+        assertThatThrownBy(
+                        () -> Configuration.of("node.conf", Map.of(), Map.of("TRIJET_BROKER_PORT", "10911x"), Map.of()))
+                .hasMessageContaining("expected a number");
+    }
+
+    /// As Kubernetes tells a pod its own.
+    @Test
+    void an_ipv6_address_for_clients_needs_no_brackets() throws Exception {
+        var config = server("broker-host", "fd00::7", "broker-listen", "0.0.0.0:10911");
+        assertThat(config.node().members().getFirst().broker()).hasToString("[fd00::7]:10911");
+    }
+
+    @Test
+    void every_key_is_printed_with_its_value_and_source() throws Exception {
+        var printed = file("brokerClusterName", "prod").print();
+        assertThat(printed).containsPattern("cluster = prod +# file node.conf brokerClusterName");
+        assertThat(printed.lines().count()).isEqualTo(Keys.all().size());
+        assertThat(Configuration.reference()).contains("RocketMQ: brokerClusterName");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "brokerClusterName, prod, cluster, prod",
+        "brokerRole, SYNC_MASTER, mode, sync",
+        "brokerRole, ASYNC_MASTER, mode, single",
+        "enableDLegerCommitLog, true, mode, raft",
+        "brokerName, broker-x, groups, broker-x",
+        "flushDiskType, ASYNC_FLUSH, flush, async",
+        "flushDiskType, SYNC_FLUSH, flush, sync",
+        "storePathRootDir, /var/lib/x, data, /var/lib/x",
+        "brokerIP1, 10.0.0.1, broker-host, 10.0.0.1",
+        "mapedFileSizeCommitLog, 1048576, segment-size, 1048576",
+        "fileReservedTime, 48, retention, 48h",
+        "syncFlushTimeout, 2000, slave-timeout, 2000ms",
+        "autoCreateTopicEnable, false, auto-create-topics, false",
+        "defaultTopicQueueNums, 4, topic-queues, 4",
+        "listenPort, 20911, broker-port, 20911",
+    })
+    void rocketmqs_name_for_the_same_thing_is_understood(String theirs, String value, String ours, String meaning)
+            throws Exception {
+        assertThat(file(theirs, value).print()).containsPattern("(?m)^" + ours + " = " + meaning + " +# file");
+    }
+
+    @Test
+    void the_same_thing_said_twice_differently_is_refused() throws Exception {
+        assertThatThrownBy(() -> file("cluster", "a", "brokerClusterName", "b"))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("both mean cluster, keep one");
+        assertThat(file("cluster", "a", "brokerClusterName", "a").get(Keys.CLUSTER))
+                .isEqualTo("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "brokerClustrName, brokerClusterName",
+        "Clster, cluster",
+        "segmentsize, segment-size",
+        "flushDiskTyp, flushDiskType",
+    })
+    void an_unknown_key_is_refused_with_the_nearest_one(String typed, String meant) {
+        assertThatThrownBy(() -> file(typed, "x"))
+                .isInstanceOf(ConfigException.class)
+                .hasMessage("file node.conf: unknown key '" + typed + "', did you mean '" + meant + "'?");
+    }
+
+    @Test
+    void a_key_like_no_other_is_refused_without_a_guess() {
+        assertThatThrownBy(() -> file("warmMapedFileEnabled", "x"))
+                .hasMessage("file node.conf: unknown key 'warmMapedFileEnabled'");
+    }
+
+    @Test
+    void what_rocketmq_needs_and_we_do_not_is_noted() throws Exception {
+        assertThat(file("namesrvAddr", "x:9876", "deleteWhen", "04").notes())
+                .hasSize(2)
+                .allMatch(note -> note.contains("is ignored: "));
+    }
+
+    @Test
+    void all_problems_are_told_at_once() {
+        assertThatThrownBy(() -> file("mode", "fast", "retention", "soon", "max-connections", "many", "flsh", "sync"))
+                .hasMessageContaining("'fast' (mode): expected single, async, sync or raft")
+                .hasMessageContaining("'soon' (retention): expected a duration")
+                .hasMessageContaining("'many' (max-connections): expected a number")
+                .hasMessageContaining("did you mean 'flush'?");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 0",
+        "4096, 4096",
+        "64KiB, 65536",
+        "64k, 65536",
+        "16MiB, 16777216",
+        "1.5MiB, 1572864",
+        "1GiB, 1073741824"
+    })
+    void sizes_have_units(String text, long bytes) {
+        assertThat(Units.bytes(text)).isEqualTo(bytes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500ms, 500", "2.5s, 2500", "10m, 600000", "72h, 259200000", "3d, 259200000"})
+    void durations_have_units(String text, long millis) {
+        assertThat(Units.duration(text)).isEqualTo(Duration.ofMillis(millis));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"''", "5", "-1s", "1 fortnight", "s", "1e3s", "99999999999999d"})
+    void what_is_no_duration_is_refused(String text) {
+        assertThatThrownBy(() -> Units.duration(text))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("a duration such as");
+    }
+
+    @Test
+    void a_raft_node_is_as_patient_as_its_election_timeout_says() throws Exception {
+        var standard = server("mode", "dledger", "members", "n0@127.0.0.1:10912");
+        assertThat(standard.node().mode()).isEqualTo(ReplicationMode.RAFT);
+        assertThat(standard.node().shards()).isEqualTo(ShardsByMode.of(ReplicationMode.RAFT));
+        var replication = standard.node().settings().replication();
+        assertThat(replication)
+                .usingRecursiveComparison()
+                .ignoringFields("shipping.copyBytesPerSecond")
+                .isEqualTo(ReplicationConfig.defaults(FlushMode.SYNC));
+        assertThat(replication.shipping().copyBytesPerSecond())
+                .as("a part for each broker name")
+                .isEqualTo((32 << 20) / 3);
+        assertThat(standard.node().settings().detector()).isEqualTo(DetectorConfig.defaults());
+        var quick = server("election-timeout-min", "300ms", "election-timeout-max", "450ms", "heartbeat", "50ms");
+        var consensus = quick.node().settings().replication().elections().consensus();
+        assertThat(consensus.minElectionNanos()).isEqualTo(300_000_000);
+        assertThat(consensus.maxElectionNanos()).isEqualTo(450_000_000);
+        assertThat(quick.node().settings().detector().down()).isEqualTo(Duration.ofMillis(400));
+    }
+
+    private static List<String> clientPorts(ServerConfig config) {
+        return config.listening().more().stream()
+                .map(port -> port.shard()
+                        + (port.isOptional() ? " vip " : " ")
+                        + port.listen().port())
+                .toList();
+    }
+
+    @Test
+    void each_group_has_a_client_address_and_a_vip_channel() throws Exception {
+        var config = server("mode", "raft", "members", "n0@127.0.0.1:10912,n1@127.0.0.1:10922");
+
+        assertThat(config.node().shardAddresses()).extracting(Address::port).containsExactly(10_911, 11_011, 11_111);
+        assertThat(clientPorts(config))
+                .containsExactly("1 11011", "2 11111", "0 vip 10909", "1 vip 11009", "2 vip 11109");
+    }
+
+    @Test
+    void ports_of_groups_are_chosen_with_one_key() throws Exception {
+        var members = "n0@127.0.0.1:10912";
+        var chosen = server("mode", "raft", "members", members, "group-ports", "21000, 22000", "vip-channel", "false");
+        assertThat(clientPorts(chosen)).containsExactly("1 21000", "2 22000");
+        var none = server("mode", "raft", "members", members, "group-ports", "none");
+        assertThat(none.node().shardAddresses()).isEmpty();
+        assertThat(clientPorts(none)).containsExactly("0 vip 10909");
+    }
+
+    /// Clients that use the VIP channel go 2 ports below the one they are told, whoever listens there.
+    @ParameterizedTest
+    @CsvSource({"10913, 11111", "11011, 11013", "11013, 11011", "10919, 11111", "10923, 11111"})
+    void ports_of_groups_are_not_2_from_where_clients_reach_another_broker(int second, int third) {
+        var members = "n0@127.0.0.1:10912,n1@127.0.0.1:10922";
+        var ports = second + "," + third;
+        for (var vip : new String[] {"true", "false"})
+            assertThatThrownBy(
+                            () -> server("mode", "raft", "members", members, "group-ports", ports, "vip-channel", vip))
+                    .isInstanceOf(ConfigException.class)
+                    .hasMessageContaining("not 2 apart, as group-ports = 11011,11111");
+    }
+
+    /// A node that takes another broker name with its next start could not open them.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "21000,22000,21000 | names a port twice",
+                "21000,22000,10911 | names a port twice, or that of broker-listen",
+                "21000,22000,22002 | not 2 apart"
+            })
+    void ports_for_broker_names_that_come_later_are_checked_too(String ports, String sentence) {
+        assertThatThrownBy(() -> server("mode", "raft", "members", "n0@127.0.0.1:10912", "group-ports", ports))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(sentence);
+    }
+
+    /// An earlier configuration on one machine may use the ports that would be the groups'.
+    @Test
+    void ports_of_members_on_the_same_machine_are_left_to_them() throws Exception {
+        var members = "n0@127.0.0.1:10912,n1@127.0.0.1:11012,n2@127.0.0.1:10914";
+        assertThat(clientPorts(server("mode", "raft", "members", members))).containsExactly("0 vip 10909");
+        assertThat(server("mode", "raft", "members", members, "node", "n2", "broker-listen", "127.0.0.1:10913")
+                        .listening()
+                        .more())
+                .noneMatch(port -> port.listen().port() == 10_911);
+    }
+
+    @Test
+    void three_members_know_each_other_by_number_and_address() throws Exception {
+        var members = "n0@127.0.0.1:10912,n1@127.0.0.1:10922,n2@127.0.0.1:10932";
+        var config = server("mode", "sync", "node", "n1", "members", members, "broker-listen", "127.0.0.1:10921");
+        assertThat(config.node().numberOf(new NodeId("n2"))).isEqualTo(2);
+        assertThat(config.node().member(new NodeId("n0")).broker()).hasToString("127.0.0.1:10911");
+        assertThat(config.node().member(new NodeId("n1")).broker()).hasToString("127.0.0.1:10921");
+        assertThat(config.memberAddresses().listen()).hasToString("127.0.0.1:10922");
+    }
+
+    @Test
+    void a_node_that_is_to_be_added_says_itself_where_it_is() throws Exception {
+        var members = "n0@127.0.0.1:10912,n1@127.0.0.1:10922,n2@127.0.0.1:10932";
+        var config = server(
+                "mode",
+                "raft",
+                "node",
+                "n3",
+                "members",
+                members,
+                "member-address",
+                "127.0.0.1:10942",
+                "broker-listen",
+                "127.0.0.1:10941");
+        assertThat(config.node().numberOf(new NodeId("n3")))
+                .as("behind the others")
+                .isEqualTo(3);
+        assertThat(config.memberAddresses().listen()).hasToString("127.0.0.1:10942");
+        var known = server("mode", "raft", "node", "n1", "members", members, "member-address", "127.0.0.1:1");
+        assertThat(known.memberAddresses().listen()).as("members has it").hasToString("127.0.0.1:10922");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "mode | sync | mode SYNC needs members",
+                "members | n1@127.0.0.1:1,n2@127.0.0.1:2 | node n0 (default) is not one of members [n1, n2]",
+                "members | n0@10.1.1.1:10912 | is 10.1.1.1:10912, which is not loopback",
+                "broker-listen | 0.0.0.0:10911 | set broker-host",
+                "broker-listen | 127.0.0.1:0 | broker-listen needs a port",
+                "group-ports | 1,x | expected a number",
+                "members | n0@127.0.0.1:1,n0@127.0.0.1:2 | node n0 is named twice",
+                "members | n0=127.0.0.1:1 | expected node@host:port",
+                "groups | broker-a,broker-b | has one broker name",
+                "mode | raft | mode RAFT needs members",
+                "enableDLegerCommitLog | false | leave it away, and set mode",
+                "election-timeout-min | 299ms | at least 3 heartbeats of 100ms, was 299ms",
+                "election-timeout-max | 899ms | at least 1.5 times election-timeout-min 600ms, was 899ms",
+                "heartbeat | 501ms | heartbeat must be 10ms to 500ms",
+                "heartbeat | 9ms | heartbeat must be 10ms to 500ms",
+                "slave-timeout | 6s | slave-timeout must be above 0",
+                "secret-file | /nowhere/secret | secret-file cannot be used",
+                "loops | 0 | loops must be 1 to 64",
+                "frame-limit | 2GiB | frame-limit must be at most 2147483647 bytes",
+                "max-message | 2GiB | max-message must be at most 2147483647 bytes",
+                "outbound-pause | 2GiB | outbound-pause must be at most 2147483647 bytes",
+            })
+    void what_does_not_fit_together_is_refused_with_a_sentence(String key, String value, String sentence) {
+        assertThatThrownBy(() -> server(key, value))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(sentence);
+    }
+
+    @Test
+    void a_secret_that_others_can_read_or_that_is_short_is_refused(@TempDir Path directory) throws Exception {
+        var file = directory.resolve("secret");
+        Files.writeString(file, "0123456789abcdef\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        assertThatThrownBy(() -> server("secret-file", file.toString()))
+                .hasMessageContaining("open to others (GROUP_READ): run chmod 600");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        assertThat(server("secret-file", file.toString()).memberAddresses().secret())
+                .isPresent();
+        Files.writeString(file, "0123456789abcde\n");
+        assertThatThrownBy(() -> server("secret-file", file.toString()))
+                .hasMessageContaining("holds 15 bytes, needs at least 16");
+    }
+
+    @Test
+    void a_missing_secret_is_told_with_how_to_make_one() {
+        assertThatThrownBy(() -> server("secret-file", "/nowhere/secret"))
+                .hasMessageContaining("there is no file /nowhere/secret: make it once with 'openssl rand -hex 32'");
+    }
+
+    @Test
+    void a_missing_file_is_told_by_name() {
+        assertThatThrownBy(() -> Configuration.load(Path.of("/nowhere/node.conf"), Map.of(), Map.of()))
+                .hasMessage("there is no configuration file /nowhere/node.conf");
+    }
+
+    @Test
+    void brokers_that_share_an_address_are_not_registered_elsewhere() throws Exception {
+        var members = "n0@127.0.0.1:20002,n1@127.0.0.1:20012,n2@127.0.0.1:20022";
+        var several = server("mode", "raft", "members", members, "register-with", "10.0.0.8:9876; 10.0.0.9:9876");
+        assertThat(several.registration().nameServers()).hasToString("[10.0.0.8:9876, 10.0.0.9:9876]");
+        assertThatThrownBy(() -> server(
+                        "mode", "raft", "members", members, "register-with", "10.0.0.8:9876", "group-ports", "none"))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("set group-ports to free ports");
+        assertThat(server("register-with", "10.0.0.8:9876").registration().nameServers())
+                .hasSize(1);
+    }
+}

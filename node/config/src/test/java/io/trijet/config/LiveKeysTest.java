@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.shard.config.Limit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class LiveKeysTest {
+    /// One of them is a value of any key, and not its default.
+    private static final List<String> VALUES = List.of("9", "59m", "7MiB", "false", "debug");
+
+    private static Configuration file(Map<String, String> file) throws ConfigException {
+        return Configuration.of("trijet.conf", file, Map.of(), Map.of());
+    }
+
+    /// All that may change of the settings that a node has after this change for the cluster.
+    private static List<Object> followed(Configuration started, Map<String, String> change) throws ConfigException {
+        var live = ServerConfig.of(started, "c").node().live();
+        var now = live.reader().settings(live.now(), change, Map.of());
+        var limits = Arrays.stream(Limit.values()).map(now.limits()::get).toList();
+        return List.of(limits, now.retention(), now.creation(), now.transactions(), now.delays());
+    }
+
+    private static Map<String, String> other(Key<?> key) {
+        for (var value : VALUES) {
+            try {
+                var changed = LiveKeys.values(Map.of(key.name(), value));
+                if (!changed.containsValue(key.defaultText())) return changed;
+            } catch (ConfigException _) {
+                // The next one may be of its kind.
+            }
+        }
+        throw new AssertionError("none of " + VALUES + " is a value of " + key);
+    }
+
+    @Test
+    void each_key_that_may_change_changes_what_the_broker_goes_by() throws Exception {
+        var started = file(Map.of());
+        var before = followed(started, Map.of());
+        var without = new ArrayList<String>();
+        for (var key : Keys.all())
+            if (key.isLive() && followed(started, other(key)).equals(before)) without.add(key.name());
+        assertThat(without).containsExactly(Keys.LOG_LEVEL.name());
+    }
+
+    @Test
+    void a_nodes_value_counts_more_than_the_clusters_and_that_more_than_the_file() throws Exception {
+        var file = file(Map.of("max-topics", "5", "log-level", "warn"));
+        var now = file.with(Map.of("max-topics", "6", "max-clients", "7", "later", "?"), Map.of("max-clients", "8"));
+        assertThat(now.print())
+                .containsPattern("max-topics = 6 +# cluster")
+                .containsPattern("max-clients = 8 +# node")
+                .containsPattern("log-level = warn +# file trijet.conf log-level")
+                .doesNotContain("later");
+    }
+
+    @Test
+    void names_and_values_of_rocketmq_are_understood() throws Exception {
+        assertThat(LiveKeys.values(Map.of("fileReservedTime", "48", "Max-Topics", "9")))
+                .isEqualTo(Map.of("retention", "48h", "max-topics", "9"));
+        assertThat(LiveKeys.key("fileReservedTime")).isEqualTo("retention");
+    }
+
+    @Test
+    void what_the_file_refuses_is_refused_in_its_words() {
+        assertThatThrownBy(() -> file(Map.of("retention", "long"))).hasMessageContaining("(retention): expected");
+        assertThatThrownBy(() -> LiveKeys.values(Map.of("retention", "long", "max-topics", "many", "retentoin", "1h")))
+                .hasMessageContaining("(retention): expected")
+                .hasMessageContaining("(max-topics): expected a number")
+                .hasMessageContaining("unknown key 'retentoin', did you mean 'retention'?");
+    }
+
+    @Test
+    void keys_that_are_read_at_the_start_name_the_file() {
+        assertThatThrownBy(() -> LiveKeys.values(Map.of("data", "/elsewhere")))
+                .hasMessageContaining("data is read when a node starts");
+        assertThatThrownBy(() -> LiveKeys.key("max-parked")).hasMessageContaining("restart the node");
+        assertThatThrownBy(() -> LiveKeys.key("max-parkd")).hasMessageContaining("did you mean 'max-parked'?");
+    }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.grpc;
+
+import io.trijet.config.RemotingLimits;
+
+/// Limits of the gRPC port for one event loop.
+///
+/// - `connections`: the limits in bytes and time that the remoting ports have too.
+/// - `messageBytes`: the largest request.
+/// - `calls`: calls in progress on all connections.
+public record GrpcLimits(RemotingLimits connections, int messageBytes, int calls) {
+    private static final int ROOM_FOR_PROPERTIES = 64 << 10;
+    /// A waiting call takes about half of this.
+    private static final int HEAP_BYTES_PER_CALL = 8 << 10;
+
+    /// `heapBytes` is the loop's part of the heap.
+    public static GrpcLimits of(RemotingLimits connections, int bodyBytes, long heapBytes) {
+        return new GrpcLimits(
+                connections,
+                bodyBytes + ROOM_FOR_PROPERTIES,
+                Math.clamp(heapBytes / HEAP_BYTES_PER_CALL, 1, Integer.MAX_VALUE));
+    }
+
+    /// For admitted requests up to a window, and as much again for larger ones.
+    long admittedBytes() {
+        return connections.unfinishedBytes() / 4;
+    }
+
+    /// For the first bytes of requests that wait to be admitted.
+    long heldBytes() {
+        return connections.unfinishedBytes() / 2;
+    }
+}

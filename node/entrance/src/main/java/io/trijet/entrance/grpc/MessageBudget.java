@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.grpc;
+
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+
+/// Memory for requests in progress, shared by the connections of one event loop. Owned by that loop.
+///
+/// A request that does not fit waits. Connections take turns, and none holds more than half, so that one slow client
+/// does not block the others. A single request always fits.
+final class MessageBudget {
+    private final long maxBytes;
+    /// Those with waiting claims, in the order of their turns.
+    private final SequencedSet<Share> waiting = new LinkedHashSet<>();
+    private long usedBytes;
+
+    MessageBudget(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /// The share of a new connection.
+    Share share() {
+        return new Share();
+    }
+
+    boolean hasWaiters() {
+        return !waiting.isEmpty();
+    }
+
+    private boolean fits(long bytes) {
+        return usedBytes == 0 || usedBytes + bytes <= maxBytes;
+    }
+
+    private void grantWaiting() {
+        while (!waiting.isEmpty()) {
+            var next = waiting.stream()
+                    .filter(share -> share.fits(share.claims.getFirst().bytes))
+                    .findFirst();
+            if (next.isEmpty() || !fits(next.get().claims.getFirst().bytes)) return;
+            var share = next.get();
+            var claim = share.claims.removeFirst();
+            waiting.remove(share);
+            if (!share.claims.isEmpty()) waiting.add(share);
+            claim.grant();
+            claim.whenGranted.run();
+        }
+    }
+
+    /// What one connection holds and waits for.
+    final class Share {
+        private final SequencedSet<Claim> claims = new LinkedHashSet<>();
+        private long heldBytes;
+
+        /// `whenGranted` runs unless the claim is granted without queueing. It must not use the budget.
+        Claim claim(long bytes, Runnable whenGranted) {
+            var claim = new Claim(this, bytes, whenGranted);
+            if (waiting.isEmpty() && fits(bytes) && MessageBudget.this.fits(bytes)) {
+                claim.grant();
+            } else {
+                claims.add(claim);
+                waiting.add(this);
+                grantWaiting();
+            }
+            return claim;
+        }
+
+        private boolean fits(long bytes) {
+            return heldBytes == 0 || heldBytes + bytes <= maxBytes / 2;
+        }
+    }
+
+    /// The memory of one request.
+    final class Claim {
+        private final Share share;
+        private final long bytes;
+        private final Runnable whenGranted;
+        private boolean isGranted;
+
+        private Claim(Share share, long bytes, Runnable whenGranted) {
+            this.share = share;
+            this.bytes = bytes;
+            this.whenGranted = whenGranted;
+        }
+
+        boolean isGranted() {
+            return isGranted;
+        }
+
+        private void grant() {
+            isGranted = true;
+            share.heldBytes += bytes;
+            usedBytes += bytes;
+        }
+
+        /// Returns the memory, or stops waiting for it. Idempotent.
+        void release() {
+            if (isGranted) {
+                isGranted = false;
+                share.heldBytes -= bytes;
+                usedBytes -= bytes;
+            } else if (share.claims.remove(this) && share.claims.isEmpty()) {
+                waiting.remove(share);
+            }
+            grantWaiting();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.grpc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.trijet.protocol.message.MessageSysFlag;
+import io.trijet.protocol.message.StoredMessage;
+import java.io.ByteArrayOutputStream;
+import java.lang.foreign.ValueLayout;
+import java.util.Optional;
+import java.util.zip.DataFormatException;
+import java.util.zip.Inflater;
+
+/// Bodies of one answer, inflated: remoting clients compress large ones in a way that not every gRPC client can read. A
+/// few small bodies may inflate to more than a node has memory, so what is left is counted.
+final class PlainBodies {
+    static final int MOST_BYTES = 16 << 20;
+
+    private static final int AT_ONCE = 16 << 10;
+
+    private int leftBytes = MOST_BYTES;
+
+    /// Empty if the body is compressed in an unknown way, or too large for what is left: the client gets it as it is.
+    Optional<ByteString> of(StoredMessage stored) {
+        if ((stored.sysFlag() & MessageSysFlag.COMPRESSED) == 0) return Optional.of(Messages.bytes(stored.body()));
+        var inflater = new Inflater();
+        var all = new ByteArrayOutputStream();
+        try {
+            inflater.setInput(stored.body().toArray(ValueLayout.JAVA_BYTE));
+            var some = new byte[AT_ONCE];
+            while (!inflater.finished()) {
+                int count = inflater.inflate(some);
+                if (count == 0 || all.size() + count > leftBytes) return Optional.empty();
+                all.write(some, 0, count);
+            }
+            return Optional.of(UnsafeByteOperations.unsafeWrap(all.toByteArray()));
+        } catch (DataFormatException _) {
+            return Optional.empty();
+        } finally {
+            leftBytes -= all.size();
+            inflater.end();
+        }
+    }
+}

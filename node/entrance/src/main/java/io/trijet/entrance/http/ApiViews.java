@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.trijet.api.answer.NodeAccount;
+import io.trijet.api.answer.NodeAccount.Change;
+import io.trijet.api.answer.NodeAccount.Damage;
+import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.answer.NodeAccount.ReplicaAccount;
+import io.trijet.api.answer.NodeRows.ClientRow;
+import io.trijet.api.answer.NodeRows.ConsumerRow;
+import io.trijet.api.answer.NodeRows.QueueRow;
+import io.trijet.api.answer.NodeRows.TopicRow;
+import io.trijet.api.answer.NodeStatus;
+import io.trijet.broker.view.NodeView;
+import io.trijet.broker.view.NodeView.ShardView;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.Leadership;
+import io.trijet.replication.LeadershipChange;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.ReplicationView;
+import io.trijet.replication.ReplicationView.ReplicaView;
+import io.trijet.shard.config.NodeList.Role;
+import io.trijet.storage.DamagedRange;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Builds the answers of the control API about the node itself. Pure.
+final class ApiViews {
+    private ApiViews() {}
+
+    static NodeStatus node(ProcessFacts facts, Optional<NodeView> view) {
+        var config = facts.config().node();
+        var shutBecause = view.flatMap(NodeView::shutBecause);
+        return new NodeStatus(
+                config.self().name(),
+                config.cluster(),
+                config.clusterId(),
+                word(config.mode()),
+                word(config.settings().replication().flush()),
+                facts.pid(),
+                facts.version(),
+                facts.startedAt().toString(),
+                view.map(ApiViews::roleOf).orElse("starting"),
+                view.map(NodeView::serving).orElse(false),
+                NodeStatus.doors(shutBecause.isEmpty()),
+                shutBecause,
+                facts.addresses(),
+                otherHosts(facts),
+                view.map(ApiViews::refusedSends).orElse(Map.of()));
+    }
+
+    /// Where members on other machines are. Those on this one have other ports, which nobody here knows.
+    private static Map<String, String> otherHosts(ProcessFacts facts) {
+        var members = facts.config().memberAddresses().members();
+        var own = members.get(facts.config().node().self());
+        if (own == null) return Map.of();
+        var hosts = new TreeMap<String, String>();
+        members.forEach((node, address) -> hosts.put(node.name(), address.host()));
+        for (var listed : facts.config().node().nodes().list().nodes()) {
+            if (listed.role() == Role.LEFT) hosts.remove(listed.node().name());
+            else hosts.putIfAbsent(listed.node().name(), listed.address().host());
+        }
+        hosts.values().removeIf(own.host()::equals);
+        return hosts;
+    }
+
+    /// Refused sends since the node started, by reason; the senders of the `oneWay` ones got no answer.
+    private static Map<String, Long> refusedSends(NodeView view) {
+        var counts = new TreeMap<String, Long>();
+        view.counters().forEach((name, count) -> {
+            if (name.startsWith(NodeView.REFUSED_SENDS))
+                counts.put(name.substring(NodeView.REFUSED_SENDS.length()), count);
+        });
+        return counts;
+    }
+
+    static NodeAccount replication(NodeView view, Health health) {
+        return new NodeAccount(
+                NodeStatus.doors(view.shutBecause().isEmpty()),
+                view.shutBecause(),
+                view.drained(),
+                health.reasons(),
+                health.refusals(),
+                health.warnings(),
+                view.featureLevel(),
+                FeatureLevel.NEWEST,
+                view.shards().stream().map(ApiViews::replication).toList());
+    }
+
+    private static GroupAccount replication(ShardView shard) {
+        var view = shard.replication();
+        return new GroupAccount(
+                view.shard(),
+                word(view.mode()),
+                view.leadership().term(),
+                roleOf(view),
+                view.leader().map(NodeId::name),
+                view.start(),
+                view.end(),
+                view.persistedEnd(),
+                view.safeEnd(),
+                view.acknowledgement().name(),
+                view.trouble(),
+                view.cutBytes(),
+                view.cutMessages(),
+                shard.damage().stream().map(range -> damage(range, view.mode())).toList(),
+                view.changes().stream().map(ApiViews::change).toList(),
+                view.replicas().stream().map(replica -> replica(replica, view)).toList());
+    }
+
+    private static Damage damage(DamagedRange range, ReplicationMode mode) {
+        return new Damage(
+                range.file(),
+                range.from(),
+                range.until(),
+                range.why(),
+                mode == ReplicationMode.SINGLE
+                        ? "there is no other copy, so the messages there are not served. If a backup has them, restore"
+                                + " it into another directory and send them again"
+                        : "none needed: it is fetched from another member as soon as one that has it is reachable");
+    }
+
+    private static Change change(LeadershipChange change) {
+        return new Change(
+                change.wallMillis(),
+                word(change.kind()),
+                change.term(),
+                change.whom().map(NodeId::name),
+                change.why());
+    }
+
+    /// How far a follower is, only itself and the leader know: others do not tell what they once heard.
+    private static ReplicaAccount replica(ReplicaView replica, ReplicationView view) {
+        var known = Optional.of(replica)
+                .filter(one -> view.leadership() instanceof Leadership.Leading
+                        || one.node().equals(view.self())
+                        || view.leader().equals(Optional.of(one.node())));
+        return new ReplicaAccount(
+                replica.node().name(),
+                replica.role(),
+                known.map(ReplicaView::end),
+                known.map(ReplicaView::flushed),
+                known.map(ReplicaView::lagBytes),
+                known.map(ReplicaView::inSync),
+                replica.state().name(),
+                replica.reason(),
+                replica.silentMillis());
+    }
+
+    /// A replica in a table of all groups.
+    record ReplicaRow(String group, @JsonUnwrapped ReplicaAccount replica) {}
+
+    static List<ReplicaRow> replicaRows(NodeView view) {
+        return view.shards().stream()
+                .map(ApiViews::replication)
+                .flatMap(group -> group.replicas().stream().map(replica -> new ReplicaRow(group.group(), replica)))
+                .toList();
+    }
+
+    static List<TopicRow> topics(NodeView view) {
+        var volumes = new HashMap<String, TopicVolume>();
+        for (var shard : view.shards()) {
+            shard.ranges()
+                    .forEach((queue, range) -> volumes.merge(
+                            queue.topic(),
+                            TopicVolume.of(shard, queue.topic(), range.maxOffset() - range.minOffset()),
+                            TopicVolume::plus));
+        }
+        return view.topics().stream()
+                .map(topic -> TopicPages.row(topic, volumes.getOrDefault(topic.name(), TopicVolume.NOTHING)))
+                .toList();
+    }
+
+    static List<ConsumerRow> groups(NodeView view) {
+        var clients = new HashMap<String, Long>();
+        for (var client : view.clients()) for (var group : client.consumerGroups()) clients.merge(group, 1L, Long::sum);
+        var lags = lags(view);
+        return view.subscriptionGroups().stream()
+                .map(group -> new ConsumerRow(
+                        group.name(), clients.getOrDefault(group.name(), 0L), lags.getOrDefault(group.name(), 0L)))
+                .toList();
+    }
+
+    /// How many messages each consumer group has yet to read.
+    static Map<String, Long> lags(NodeView view) {
+        var lags = new HashMap<String, Long>();
+        for (var shard : view.shards()) shard.forEachLag(lag -> lags.merge(lag.group(), lag.messages(), Long::sum));
+        return lags;
+    }
+
+    static List<QueueRow> queues(NodeView view) {
+        var rows = new ArrayList<QueueRow>();
+        for (var shard : view.shards())
+            for (var queue : shard.queues())
+                rows.add(new QueueRow(
+                        shard.name(),
+                        queue.queue().topic(),
+                        queue.queue().queueId(),
+                        queue.minOffset(),
+                        queue.maxOffset()));
+        return rows;
+    }
+
+    static List<ClientRow> clients(NodeView view) {
+        return view.clients().stream()
+                .map(client -> new ClientRow(
+                        client.clientId(),
+                        client.address(),
+                        client.language(),
+                        client.version(),
+                        client.producerGroups(),
+                        client.consumerGroups(),
+                        client.lastHeardMillisAgo()))
+                .toList();
+    }
+
+    /// `leader` if it leads any group.
+    private static String roleOf(NodeView view) {
+        var roles =
+                view.shards().stream().map(shard -> roleOf(shard.replication())).toList();
+        return roles.contains("leader") ? "leader" : roles.getFirst();
+    }
+
+    /// The node's role: leader, follower, candidate or learner.
+    private static String roleOf(ReplicationView view) {
+        for (var replica : view.replicas()) if (replica.node().equals(view.self())) return replica.role();
+        throw new IllegalStateException("no row of " + view.self() + " in " + view.replicas());
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

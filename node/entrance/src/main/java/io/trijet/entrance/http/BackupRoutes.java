@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static io.trijet.entrance.http.HttpAnswers.send;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.LogAnswers.BackupSource;
+import io.trijet.api.answer.LogAnswers.LeaderEnd;
+import io.trijet.api.answer.LogAnswers.LogExtent;
+import io.trijet.broker.backup.ConfirmedEnd;
+import io.trijet.broker.log.BackupPiece;
+import io.trijet.storage.kept.KeptAnswer;
+import io.trijet.storage.kept.KeptAsk;
+import io.trijet.storage.kept.KeptPoint;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/// The routes that `trijet backup` reads a cluster by: which shards there are, how far each is safe, its
+/// records and its youngest checkpoint. They change nothing, and give away messages: `guard` throws for a
+/// caller who may not have them.
+/// `docs/http-api.md` has their parameters.
+final class BackupRoutes {
+    private static final String BYTES = "application/octet-stream";
+
+    private final NodeQueries queries;
+    private final Consumer<ServerRequest> guard;
+
+    BackupRoutes(NodeQueries queries, Consumer<ServerRequest> guard) {
+        this.queries = queries;
+        this.guard = guard;
+    }
+
+    void routes(HttpRouting.Builder routing) {
+        routing.get("/v1/backup", (request, response) -> answer(request, () -> send(response, cluster())))
+                .get("/v1/backup/end", (request, response) -> answer(request, () -> send(response, end(request))))
+                .get("/v1/backup/extent", (request, response) -> answer(request, () -> extent(request, response)))
+                .get("/v1/backup/records", (request, response) -> answer(request, () -> records(request, response)))
+                .get("/v1/backup/kept", (request, response) -> answer(request, () -> kept(request, response)))
+                .get(
+                        "/v1/backup/checkpoint",
+                        (request, response) -> answer(request, () -> checkpoint(request, response)));
+    }
+
+    private void answer(ServerRequest request, Runnable answer) {
+        guard.accept(request);
+        try {
+            answer.run();
+        } catch (IllegalArgumentException e) {
+            throw Problem.wrongParameter(String.valueOf(e.getMessage()), "GET /v1/backup lists the broker names");
+        }
+    }
+
+    private BackupSource cluster() {
+        var node = queries.known().config();
+        if (node.added().areMissed())
+            throw new Problem(
+                    409,
+                    "Broker names are missing",
+                    "this node has not opened " + String.join(", ", node.added().lacking()) + " yet",
+                    "restart it, or ask another node");
+        return new BackupSource(
+                node.cluster(),
+                node.clusterId(),
+                node.self().name(),
+                node.settings().storage().segmentBytes(),
+                node.shards());
+    }
+
+    private LeaderEnd end(ServerRequest request) {
+        var shard = shard(request);
+        return switch (queries.confirmedEnd(shard)) {
+            case ConfirmedEnd.At(long position) -> new LeaderEnd(position);
+            case ConfirmedEnd.NoLeader() ->
+                throw new Problem(
+                        503, "No leader", "this node reaches no leader of " + shard, "ask another node, or try again");
+            case ConfirmedEnd.Unsupported() ->
+                throw new Problem(
+                        404,
+                        "Not supported yet",
+                        "the leader may have an earlier version",
+                        "run 'trijet upgrade --finish' once every node has the new version");
+        };
+    }
+
+    private void extent(ServerRequest request, ServerResponse response) {
+        var piece = queries.backupPiece(shard(request), ControlApi.position(request, "from"));
+        send(
+                response,
+                new LogExtent(
+                        piece.start().position(),
+                        piece.start().term(),
+                        piece.start().chain(),
+                        piece.safeEnd(),
+                        piece.termBefore()));
+    }
+
+    private void records(ServerRequest request, ServerResponse response) {
+        var piece = queries.backupPiece(shard(request), ControlApi.position(request, "from"));
+        refuseDeleted(piece);
+        response.header(HeaderNames.CONTENT_TYPE, BYTES).send(piece.records().toArray(ValueLayout.JAVA_BYTE));
+    }
+
+    private static void refuseDeleted(BackupPiece piece) {
+        long start = piece.start().position();
+        if (piece.from() < start)
+            throw new Problem(
+                    410,
+                    "Deleted",
+                    "the log begins at " + start + ": retention has deleted what was before",
+                    "ask from there on");
+    }
+
+    private void kept(ServerRequest request, ServerResponse response) {
+        var point = new KeptPoint(ControlApi.position(request, "after"), ControlApi.position(request, "record"), (int)
+                ControlApi.position(request, "checksum"));
+        var ask = new KeptAsk(
+                point,
+                ControlApi.position(request, "until"),
+                ControlApi.position(request, "file"),
+                ControlApi.position(request, "offset"));
+        var body = switch (queries.kept(shard(request), ask)) {
+            case KeptAnswer.Piece piece ->
+                ByteBuffer.allocate(
+                                Math.toIntExact(3 * Long.BYTES + piece.bytes().byteSize()))
+                        .putLong(piece.file())
+                        .putLong(piece.total())
+                        .putLong(piece.offset())
+                        .put(piece.bytes().asByteBuffer())
+                        .array();
+            case KeptAnswer.Whole(long end) when end >= ask.until() -> new byte[0];
+            case KeptAnswer.Whole _ ->
+                throw new Problem(
+                        503,
+                        "Not ready",
+                        "the node is still writing, repairing or fetching the kept files that come next",
+                        "try again in a moment");
+            case KeptAnswer.Unknown _ ->
+                throw new Problem(
+                        410, "Deleted", "the last message that is kept there is not kept here", "ask without 'record'");
+        };
+        response.header(HeaderNames.CONTENT_TYPE, BYTES).send(body);
+    }
+
+    private void checkpoint(ServerRequest request, ServerResponse response) {
+        var found = queries.checkpoint(shard(request));
+        var body = found.map(checkpoint -> ByteBuffer.allocate(
+                                Math.toIntExact(Long.BYTES + checkpoint.state().byteSize()))
+                        .putLong(checkpoint.position())
+                        .put(checkpoint.state().asByteBuffer())
+                        .array())
+                .orElse(new byte[0]);
+        response.header(HeaderNames.CONTENT_TYPE, BYTES).send(body);
+    }
+
+    /// The broker name that is asked for, if this node has its messages.
+    private String shard(ServerRequest request) {
+        var shard = request.query()
+                .first("group")
+                .orElseThrow(() -> Problem.wrongParameter("group is missing", "GET /v1/backup lists the broker names"));
+        queries.requireKept(shard);
+        return shard;
+    }
+}

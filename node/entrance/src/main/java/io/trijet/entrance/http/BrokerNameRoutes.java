@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static io.trijet.entrance.http.HttpAnswers.send;
+
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.BrokerNames;
+import io.trijet.api.answer.BrokerNames.BrokerName;
+import io.trijet.environment.NodeId;
+import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.config.NodeList;
+import io.trijet.shard.state.BrokerState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The broker names of the cluster, and the wish for another one (`raft`).
+final class BrokerNameRoutes {
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerNameRoutes.class);
+
+    private final NodeQueries queries;
+    private final HttpAccess access;
+    private final Supplier<NodeList> nodes;
+
+    /// `nodes`: the list that the next one follows.
+    BrokerNameRoutes(NodeQueries queries, HttpAccess access, Supplier<NodeList> nodes) {
+        this.queries = queries;
+        this.access = access;
+        this.nodes = nodes;
+    }
+
+    void routes(HttpRouting.Builder routing) {
+        ControlApi.get(routing, "/v1/broker-names", (_, response) -> send(response, names()));
+        routing.post("/v1/broker-names", this::add);
+    }
+
+    private BrokerNames names() {
+        var node = queries.known();
+        var added = node.nodeList().added();
+        var closed = node.view().shards().getFirst().state().keyValues(BrokerState.CLOSED_BROKERS);
+        var names = new ArrayList<BrokerName>();
+        for (var name : node.config().shards())
+            if (added.stream().noneMatch(shard -> shard.name().equals(name)))
+                names.add(new BrokerName(name, state(BrokerName.OPEN, closed, name), List.of()));
+        for (var shard : added) {
+            var missing = node.newShards().nodesWithout(names.size()).stream()
+                    .map(NodeId::name)
+                    .toList();
+            var stage = shard.stage().name().toLowerCase(Locale.ROOT);
+            names.add(new BrokerName(shard.name(), state(stage, closed, shard.name()), missing));
+        }
+        return new BrokerNames(names);
+    }
+
+    private static String state(String stage, Map<String, String> closed, String name) {
+        return stage.equals(BrokerName.OPEN) && closed.containsKey(name) ? BrokerName.CLOSED : stage;
+    }
+
+    /// One that the cluster has already changes nothing, so the wish may be sent again.
+    private void add(ServerRequest request, ServerResponse response) {
+        var name = ControlChanges.body(access, request).path("name").asString("");
+        NodeConfig.faultOfName(name).ifPresent(fault -> {
+            throw Problem.wrongParameter(fault, "send for example {\"name\":\"broker-d\"}");
+        });
+        if (names().brokerNames().stream().noneMatch(known -> known.name().equals(name))) {
+            LOG.info(
+                    "broker={} asked for remote={}:{}",
+                    name,
+                    request.remotePeer().host(),
+                    request.remotePeer().port());
+            queries.changeNodes(nodes.get().withShard(name)).ifPresent(why -> {
+                throw new Problem(409, "Broker name not added", why, "GET /v1/broker-names shows those there are");
+            });
+        }
+        send(response, names());
+    }
+}

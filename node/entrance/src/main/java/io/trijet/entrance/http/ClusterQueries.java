@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.broker.log.QueuePage;
+import io.trijet.broker.log.QueuePageHandler;
+import io.trijet.broker.view.NodeView.ShardView;
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.TopicStats;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonValue;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageId;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.shard.route.OperatorRequests;
+import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.index.QueueRange;
+import java.lang.foreign.MemorySegment;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Sends the questions behind the console's pages to the cluster: as RocketMQ's tools would, without a connection.
+///
+/// Each call asks at once and returns who waits for the answer, so that several can be asked together. An answer
+/// that does not come, or refuses, is empty. For virtual threads only.
+final class ClusterQueries {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    /// Longer than a request waits for a leader before it is given up.
+    private static final Duration SEND_PATIENCE = Duration.ofSeconds(30);
+    /// Who asks, for shards that want an address.
+    private static final Address OPERATOR = new Address("127.0.0.1", 0);
+
+    private final NodeQueries node;
+
+    ClusterQueries(NodeQueries node) {
+        this.node = node;
+    }
+
+    /// Waits for one answer.
+    interface Pending<T> {
+        Optional<T> await();
+    }
+
+    private OperatorRequests requests() {
+        return node.known().requests();
+    }
+
+    /// Asks a shard; what only its leader knows, the leader.
+    <T> Pending<T> ask(String shard, int code, Fields fields, Function<JsonValue, T> read) {
+        var asked = messages(shard, code, fields);
+        return () -> asked.await().map(bytes -> read.apply(Json.read(bytes)));
+    }
+
+    /// Asks a member about its own replica of a shard.
+    <T> Pending<T> askMember(NodeId member, String shard, int code, Function<JsonValue, T> read) {
+        var asked = asked(
+                PATIENCE, (Consumer<Optional<Frame>> answer) -> requests().askMember(member, shard, code, answer));
+        return () -> body(asked).map(bytes -> read.apply(Json.read(bytes)));
+    }
+
+    /// The stored messages with which a shard answers; none if it has none.
+    Pending<MemorySegment> messages(String shard, int code, Fields fields) {
+        var asked = asked(
+                PATIENCE,
+                (Consumer<Optional<Frame>> answer) ->
+                        requests().ask(shard, code, fields, Response.NO_BODY, OPERATOR, answer));
+        return () -> body(asked);
+    }
+
+    /// Changes something: the whole answer, whatever it is.
+    Optional<Frame> send(String shard, int code, Fields fields, MemorySegment body, Address from) {
+        return asked(
+                        SEND_PATIENCE,
+                        (Consumer<Optional<Frame>> answer) -> requests().ask(shard, code, fields, body, from, answer))
+                .join()
+                .flatMap(Function.identity());
+    }
+
+    /// Reads from this node's replica, whoever leads. What only other nodes keep, the leader reads.
+    QueuePage page(String shard, QueuePage.Wanted wanted) {
+        if (!isKept(shard))
+            return answer(shard, RequestCode.READ_QUEUE, QueuePageHandler.question(wanted))
+                    .filter(answer -> answer.code() == ResponseCode.SUCCESS)
+                    .map(QueuePageHandler::read)
+                    .orElseThrow(() -> unanswered(shard));
+        var page = new PendingQuery<QueuePage>();
+        node.known().queuePage(shard, wanted, page);
+        return page.await(PATIENCE)
+                .orElseThrow(() -> new Problem(
+                        504, "No answer in time", "the node is too busy to read messages", "try again in a moment"));
+    }
+
+    private boolean isKept(String shard) {
+        return node.known().keptElsewhere(shard).isEmpty();
+    }
+
+    /// The whole answer of a shard, whatever it is.
+    private Optional<Frame> answer(String shard, int code, Fields fields) {
+        return asked(
+                        PATIENCE,
+                        (Consumer<Optional<Frame>> answer) ->
+                                requests().ask(shard, code, fields, Response.NO_BODY, OPERATOR, answer))
+                .join()
+                .flatMap(Function.identity());
+    }
+
+    static Problem unanswered(String shard) {
+        return new Problem(
+                504,
+                "No answer in time",
+                "other nodes keep the messages of " + shard + ", and its leader does not answer",
+                "trijet status shows whether it has one");
+    }
+
+    /// The topic's queues in a shard that ever had a message, as this node has them or, if it keeps none, the
+    /// leader. Empty if that does not answer.
+    Optional<SortedMap<QueueKey, QueueRange>> queues(ShardView shard, String topic) {
+        return isKept(shard.name())
+                ? Optional.of(TopicPages.ranges(shard, topic))
+                : answer(shard.name(), RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", topic))
+                        .map(answer -> queues(answer, topic));
+    }
+
+    private static SortedMap<QueueKey, QueueRange> queues(Frame answer, String topic) {
+        var queues = new TreeMap<QueueKey, QueueRange>();
+        // The shard may not have the topic.
+        if (answer.code() != ResponseCode.SUCCESS) return queues;
+        TopicStats.fromJson(Json.read(answer.body())).queues().forEach((queue, range) -> {
+            if (range.maxOffset() > 0)
+                queues.put(new QueueKey(topic, queue.queueId()), new QueueRange(range.minOffset(), range.maxOffset()));
+        });
+        return queues;
+    }
+
+    /// The message at a physical offset, as this node has it.
+    Optional<StoredMessage> find(long physicalOffset) {
+        return asked(
+                        PATIENCE,
+                        (Consumer<Optional<MemorySegment>> answer) -> requests().find(physicalOffset, answer))
+                .join()
+                .flatMap(Function.identity())
+                .map(bytes -> MessageCodec.decode(bytes, 0));
+    }
+
+    /// The number of the shard whose log has this physical offset.
+    static int shardOf(long physicalOffset) {
+        return (int) (physicalOffset >>> MessageId.POSITION_BITS);
+    }
+
+    String shardName(int number) {
+        return node.requiredView().shards().get(number).name();
+    }
+
+    Address addressOf(NodeId member, String shard) {
+        return requests().addressOf(member, shard);
+    }
+
+    private static Optional<MemorySegment> body(CompletableFuture<Optional<Optional<Frame>>> asked) {
+        return asked.join()
+                .flatMap(Function.identity())
+                .filter(answer -> answer.code() == ResponseCode.SUCCESS)
+                .map(Frame::body);
+    }
+
+    private static <T> CompletableFuture<Optional<T>> asked(Duration patience, Consumer<Consumer<T>> question) {
+        var answer = new CompletableFuture<Optional<T>>();
+        question.accept(heard -> answer.complete(Optional.of(heard)));
+        return answer.completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS);
+    }
+}

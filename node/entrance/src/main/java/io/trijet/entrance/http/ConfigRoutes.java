@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static io.trijet.entrance.http.HttpAnswers.send;
+
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.NodeSettings;
+import io.trijet.config.ServerConfig;
+import io.trijet.environment.Address;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.name.SettingScope;
+import java.util.ArrayList;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/// The node's configuration as it is now, and changes of it for the cluster, or for one node.
+final class ConfigRoutes {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigRoutes.class);
+
+    private final NodeQueries node;
+    private final ClusterQueries cluster;
+    private final HttpAccess access;
+    private final Supplier<ServerConfig> config;
+
+    ConfigRoutes(NodeQueries node, HttpAccess access, Supplier<ServerConfig> config) {
+        this.node = node;
+        cluster = new ClusterQueries(node);
+        this.access = access;
+        this.config = config;
+    }
+
+    void routes(HttpRouting.Builder routing) {
+        ControlApi.get(routing, "/v1/config", (_, response) -> send(response, page()));
+        routing.post("/v1/config", this::change);
+        routing.post("/v1/config/preview", this::preview);
+    }
+
+    private void preview(ServerRequest request, ServerResponse response) {
+        var body = ControlChanges.body(access, request);
+        ControlChanges.requireKnown(body, "scope", "set", "remove");
+        var scope = body.path("scope").asString(SettingScope.CLUSTER.toString());
+        send(response, SettingsPreview.of(node, scope, change(body)));
+    }
+
+    private NodeSettings page() {
+        var known = config.get();
+        var values = known.configuration().with(known.node().live().changes());
+        return new NodeSettings(known.node().self().name(), values.settings());
+    }
+
+    private void change(ServerRequest request, ServerResponse response) {
+        var body = ControlChanges.body(access, request);
+        ControlChanges.requireKnown(body, "scope", "set", "remove");
+        checkSuper(request);
+        var scope = body.path("scope").asString(SettingScope.CLUSTER.toString());
+        var change = change(body);
+        var remote =
+                new Address(request.remotePeer().host(), request.remotePeer().port());
+        LOG.info(
+                "settings asked for scope={} set={} removed={} remote={}",
+                scope,
+                change.set(),
+                change.removed(),
+                remote);
+        var answer = cluster.send(
+                config.get().node().shards().getFirst(),
+                RequestCode.CHANGE_SETTINGS_FOR_OPERATOR,
+                Fields.of("scope", scope),
+                change.encode(),
+                remote);
+        if (answer.isEmpty())
+            throw new Problem(
+                    504,
+                    "No answer in time",
+                    "the leader of the first broker name did not answer: the settings may be changed, or not",
+                    "look at GET /v1/config, and try again if they are not");
+        if (answer.get().code() != ResponseCode.SUCCESS)
+            throw new Problem(
+                    answer.get().code() == ResponseCode.INVALID_PARAMETER ? 400 : 409,
+                    "Settings not changed",
+                    String.valueOf(answer.get().remark()),
+                    "GET /v1/config lists the keys, and which can be changed while the node runs");
+        send(response, page());
+    }
+
+    /// Of the cluster's users only super users change settings. Others whom the node lets in are its operators.
+    private void checkSuper(ServerRequest request) {
+        var users = node.known().catalog().access();
+        access.checkSuper(request, name -> {
+            var user = users.user(name);
+            return user == null || user.isSuper();
+        });
+    }
+
+    private static SettingsChange change(JsonNode body) {
+        var set = new TreeMap<String, String>();
+        for (var each : body.path("set").properties())
+            set.put(each.getKey(), each.getValue().asString(""));
+        var removed = new ArrayList<String>();
+        for (var each : body.path("remove")) removed.add(each.asString(""));
+        if (set.isEmpty() && removed.isEmpty())
+            throw Problem.wrongParameter(
+                    "there is nothing to change", "send for example {\"set\":{\"retention\":\"48h\"}}");
+        return new SettingsChange(set, removed);
+    }
+}

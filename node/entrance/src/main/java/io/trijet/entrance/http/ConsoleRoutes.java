@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static io.trijet.entrance.http.HttpAnswers.send;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.ConsolePages.CallerAccess;
+import io.trijet.entrance.http.MessageRow.Position;
+import io.trijet.http.PageFiles;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The console, a page for operators that every node serves, and the routes that it reads.
+/// `docs/http-api.md` has their parameters.
+final class ConsoleRoutes {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleRoutes.class);
+    private static final PageFiles PAGE = new PageFiles("/io/trijet/entrance/http/console/", "private");
+    private static final int MAX_LISTED = 1000;
+    /// A place in the page, as it stands behind its address.
+    private static final Pattern VIEW = Pattern.compile("#/[!-~]*");
+    /// Also the most consumer groups at once, since each is asked about.
+    private static final int LISTED = 100;
+
+    private final NodeQueries node;
+    private final HttpAccess access;
+    private final Logins logins;
+    private final ClusterQueries cluster;
+    private final ConsumerGroups consumers;
+    private final MessageLookup lookup;
+    private final DeadLetters deadLetters;
+
+    ConsoleRoutes(NodeQueries node, HttpAccess access, Logins logins) {
+        this.logins = logins;
+        this.node = node;
+        this.access = access;
+        cluster = new ClusterQueries(node);
+        consumers = new ConsumerGroups(node, cluster);
+        lookup = new MessageLookup(node, cluster);
+        deadLetters = new DeadLetters(node, cluster, lookup);
+    }
+
+    void routes(HttpRouting.Builder routing) {
+        ControlApi.get(routing, "/console", (_, response) -> PAGE.page(response, "console.html"));
+        ControlApi.get(routing, "/console/assets/{name}", (request, response) -> {
+            var name = request.path().pathParameters().get("name");
+            if (!PAGE.asset(response, name))
+                throw new Problem(404, "No such file", "there is no " + name, "load /console again");
+        });
+        ControlApi.get(routing, "/login", this::login);
+        ControlApi.get(routing, "/login/callback", logins::finish);
+        answer(routing, "access", this::access);
+        answer(routing, "members", _ -> MemberFigures.page(cluster, node.requiredView(), node.health()));
+        answer(routing, "topics", request -> {
+            var query = request.query();
+            var kinds = new TopicPages.Kinds(
+                    query.first("all").filter("true"::equals).isPresent(),
+                    query.first("empty").filter("false"::equals).isEmpty());
+            return TopicPages.list(node.requiredView(), part(request, MAX_LISTED), kinds);
+        });
+        answer(
+                routing,
+                "topic",
+                request -> TopicPages.one(node.requiredView(), required(request, "name"), cluster::queues));
+        answer(routing, "traffic", request -> {
+            var by = request.query().first("by").orElse("topic");
+            return TrafficPages.list(cluster, node.requiredView(), by, part(request, MAX_LISTED));
+        });
+        answer(routing, "consumers", request -> consumers.list(part(request, LISTED)));
+        answer(routing, "consumer", request -> consumers.one(required(request, "name")));
+        answer(routing, "messages", request -> {
+            access.checkMessages(request);
+            return lookup.answer(request);
+        });
+        answer(routing, "dead-letters", request -> {
+            access.checkMessages(request);
+            var last = request.query().first("after").map(Position::parse);
+            return deadLetters.page(required(request, "consumer"), last);
+        });
+        routing.post("/v1/console/send-again", this::sendAgain);
+    }
+
+    private static void answer(HttpRouting.Builder routing, String name, Function<ServerRequest, ?> page) {
+        ControlApi.get(routing, "/v1/console/" + name, (request, response) -> {
+            response.header(HeaderNames.CACHE_CONTROL, "no-store");
+            send(response, page.apply(request));
+        });
+    }
+
+    /// A browser that goes here is sent to the provider where people log in. Without one, or if `user` says so,
+    /// it asks for a user, and gives it with all later requests. It comes back to the `view` that it came from.
+    private void login(ServerRequest request, ServerResponse response) {
+        var view = request.query()
+                .first("view")
+                .filter(place -> VIEW.matcher(place).matches())
+                .orElse("");
+        if (logins.isPossible() && request.query().first("user").isEmpty()) {
+            logins.begin(request, response, view);
+            return;
+        }
+        try {
+            access.checkMessages(request);
+        } catch (Problem problem) {
+            // After a 403 a browser would keep what was typed, and never ask again.
+            throw new Problem(401, "Log in", String.valueOf(problem.getMessage()), "load /login again");
+        }
+        response.status(303).header(HeaderNames.LOCATION, "/console" + view).send();
+    }
+
+    private CallerAccess access(ServerRequest request) {
+        try {
+            access.checkMessages(request);
+            return new CallerAccess(true, "");
+        } catch (Problem problem) {
+            return new CallerAccess(false, String.valueOf(problem.getMessage()));
+        }
+    }
+
+    private void sendAgain(ServerRequest request, ServerResponse response) {
+        var body = ControlChanges.body(access, request);
+        var consumer = body.path("consumer").asString("");
+        var id = body.path("id").asString("");
+        var times = body.path("sentAgain");
+        if (consumer.isEmpty() || id.isEmpty() || !times.isInt())
+            throw Problem.wrongParameter(
+                    "consumer, id or sentAgain is missing",
+                    "send {\"consumer\":\"GROUP\",\"id\":\"ID\",\"sentAgain\":0}, as GET /v1/console/dead-letters says");
+        LOG.info(
+                "dead letter to be sent again group={} id={} remote={}",
+                consumer,
+                id,
+                request.remotePeer().host());
+        send(response, deadLetters.sendAgain(consumer, id, times.intValue()));
+    }
+
+    private static ListPart part(ServerRequest request, int mostRows) {
+        var query = request.query();
+        return new ListPart(
+                query.first("search").orElse("").strip(),
+                query.first("sort").orElse(""),
+                number(request, "from", 0, 0, Integer.MAX_VALUE),
+                number(request, "limit", LISTED, 1, mostRows));
+    }
+
+    private static int number(ServerRequest request, String name, int usual, int least, int most) {
+        if (request.query().first(name).isEmpty()) return usual;
+        return Math.clamp(ControlApi.position(request, name), least, most);
+    }
+
+    private static String required(ServerRequest request, String name) {
+        return request.query()
+                .first(name)
+                .filter(text -> !text.isBlank())
+                .orElseThrow(() -> Problem.wrongParameter(name + " is missing", "give ?" + name + "="));
+    }
+}

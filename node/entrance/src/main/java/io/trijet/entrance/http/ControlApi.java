@@ -1,0 +1,327 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static io.trijet.entrance.http.HttpAnswers.refuse;
+import static io.trijet.entrance.http.HttpAnswers.send;
+import static io.trijet.entrance.http.HttpAnswers.sendTable;
+import static io.trijet.entrance.http.HttpAnswers.wantsTable;
+
+import io.helidon.common.tls.Tls;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HttpException;
+import io.helidon.http.Method;
+import io.helidon.http.PathMatchers;
+import io.helidon.webserver.WebServer;
+import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.LogAnswers.UnservedRange;
+import io.trijet.api.answer.NodeHealth.Liveness;
+import io.trijet.api.answer.NodeHealth.ReadyStatus;
+import io.trijet.broker.view.NodeView;
+import io.trijet.config.ServerConfig;
+import io.trijet.entrance.login.LoginFlow;
+import io.trijet.entrance.metrics.PrometheusText;
+import io.trijet.environment.Address;
+import io.trijet.environment.Meter;
+import io.trijet.http.AccessRule;
+import io.trijet.http.Callers;
+import io.trijet.http.HttpConnections;
+import io.trijet.protocol.access.Action;
+import io.trijet.runtime.FailedRequests;
+import io.trijet.runtime.metrics.ServerMetric;
+import io.trijet.runtime.tls.NodeTls;
+import io.trijet.shard.config.AccessMode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// The control API: its HTTP server, and the routes that only read.
+///
+/// Every answer is JSON that ends with a newline, or a table for `?format=table`; every refusal is a problem
+/// with a hint. `HEAD` works wherever `GET` does. `ControlChanges` has the routes that change something.
+public final class ControlApi implements AutoCloseable {
+    private static final int LONGEST_BODY = 64 * 1024;
+    /// Maximum of open connections. A further one replaces one that waits for its peer.
+    public static final int MOST_CONNECTIONS = 128;
+
+    private final NodeQueries queries;
+    private final FailedRequests failedRequests;
+    private final PrometheusText metrics;
+    private final Logins logins;
+    private final HttpAccess access;
+    private final HttpConnections connections;
+    private final ChecksumRoute checksums;
+    private final LargeAnswers largeAnswers = new LargeAnswers(LargeAnswers.PATIENCE);
+    private final WebServer server;
+    private final Supplier<ProcessFacts> facts;
+
+    /// `data` is the node's data directory.
+    public ControlApi(
+            Path data,
+            NodeQueries queries,
+            NodeTls tls,
+            Supplier<ProcessFacts> facts,
+            PrometheusText metrics,
+            Meter meter,
+            FailedRequests failedRequests)
+            throws IOException {
+        this.queries = queries;
+        this.failedRequests = failedRequests;
+        this.facts = facts;
+        this.metrics = metrics;
+        checksums =
+                new ChecksumRoute(queries::checksum, queries::isAlive, HttpAnswers::written, ChecksumRoute.INTERVAL);
+        var listen = facts.get().config().listening().http();
+        var address = resolved(listen);
+        boolean isReachable = !address.isLoopbackAddress();
+        var token = Optional.of(TokenFile.in(data).token());
+        var flow = facts.get().config().login().map(settings -> new LoginFlow(settings, InstantSource.system()));
+        logins = new Logins(flow, queries::isRole);
+        access = new HttpAccess(
+                new AccessRule(OwnHostNames.of(facts.get().config()), isReachable, token),
+                TokenFile.of(data),
+                Callers.ofThisProcess(),
+                policy(facts.get().config()),
+                new HttpAccess.Known(queries, logins));
+        var builder = WebServer.builder()
+                .address(address)
+                .port(listen.port())
+                .shutdownHook(false)
+                .maxPayloadSize(LONGEST_BODY)
+                .routing(this::routes);
+        connections = HttpConnections.of(
+                builder,
+                HttpConnections.Limits.standard(MOST_CONNECTIONS),
+                () -> meter.add(ServerMetric.HTTP_CONNECTIONS_SLOW, 1));
+        tls.http(this::secure).ifPresent(builder::tls);
+        server = builder.build().start();
+        // If the library cannot bind, it only logs that and stops.
+        if (!server.isRunning()) {
+            connections.close();
+            throw new IOException("cannot listen for HTTP on " + listen + " (http-listen): is the port in use?");
+        }
+    }
+
+    /// Uses another certificate for new connections.
+    private void secure(Tls changed) {
+        server.reloadTls(changed);
+    }
+
+    private static HttpAccess.Policy policy(ServerConfig config) {
+        boolean isEnforcing = config.node().settings().access().mode() == AccessMode.ENFORCING;
+        var listening = config.listening();
+        return new HttpAccess.Policy(isEnforcing, listening.openPages(), listening.trustsLocalCallers());
+    }
+
+    private static InetAddress resolved(Address listen) throws IOException {
+        try {
+            return InetAddress.getByName(listen.host());
+        } catch (UnknownHostException e) {
+            throw new IOException("http-listen has an unknown host: " + listen, e);
+        }
+    }
+
+    /// The bound port.
+    public int port() {
+        return server.port();
+    }
+
+    private void routes(HttpRouting.Builder routing) {
+        routing.addFilter((chain, request, response) -> {
+            if (isSentToLogin(request))
+                response.status(303).header(HeaderNames.LOCATION, Logins.PAGE).send();
+            else largeAnswers.serve(request.path().path(), chain::proceed);
+        });
+        get(routing, "/", ControlApi::front);
+        get(routing, "/health/live", (_, response) -> live(response));
+        get(routing, "/health/ready", (_, response) -> ready(response));
+        // HAProxy asks so unless it is told otherwise.
+        routing.options("/health/live", (_, response) -> live(response))
+                .options("/health/ready", (_, response) -> ready(response));
+        get(
+                routing,
+                "/metrics",
+                (_, response) -> response.header(HeaderNames.CONTENT_TYPE, PrometheusText.CONTENT_TYPE)
+                        .send(metrics.write(queries.view(), queries.health().isReady(), queries::storedMillis)));
+        get(routing, "/v1/node", (_, response) -> send(response, ApiViews.node(facts.get(), queries.view())));
+        get(routing, "/v1/replication", this::replication);
+        list(routing, "topics", ApiViews::topics);
+        list(routing, "groups", ApiViews::groups);
+        list(routing, "queues", ApiViews::queues);
+        list(routing, "clients", ApiViews::clients);
+        get(routing, "/v1/access", this::access);
+        get(routing, "/v1/log/checksum", this::checksum);
+        get(routing, "/v1/log/unserved", this::unserved);
+        new ControlChanges(queries, access, firstShard()).routes(routing);
+        var voters = new VoterRoutes(queries, access, () -> facts.get().config());
+        voters.routes(routing);
+        new BrokerNameRoutes(queries, access, voters::listed).routes(routing);
+        new ConfigRoutes(queries, access, () -> facts.get().config()).routes(routing);
+        new ConsoleRoutes(queries, access, logins).routes(routing);
+        new BackupRoutes(queries, access::checkMessages).routes(routing);
+        routing.error(Problem.class, (_, response, problem) -> refuse(response, problem))
+                .error(HttpException.class, (_, response, e) -> refuse(response, unserved(e)))
+                .error(RuntimeException.class, this::failed)
+                .error(AssertionError.class, this::failed)
+                .error(StackOverflowError.class, this::failed);
+    }
+
+    private void failed(ServerRequest request, ServerResponse response, Throwable fault) {
+        failedRequests.report("HTTP " + request.path().path(), fault);
+        refuse(response, new Problem(500, "Internal error", String.valueOf(fault), "look at the node's log"));
+    }
+
+    /// Throws a `Problem` for a caller who may not read the page. True for a browser that has to log in first.
+    private boolean isSentToLogin(ServerRequest request) {
+        try {
+            access.checkReading(request);
+            return false;
+        } catch (Problem problem) {
+            boolean isPage = request.path().path().equals("/console");
+            if (problem.status() == 401 && isPage && logins.isPossible()) return true;
+            throw problem;
+        }
+    }
+
+    /// Also answers `HEAD`; the connection leaves out the body.
+    static void get(HttpRouting.Builder routing, String path, Handler handler) {
+        routing.route(Method.predicate(Method.GET, Method.HEAD), PathMatchers.create(path), handler);
+    }
+
+    private void list(HttpRouting.Builder routing, String name, Function<NodeView, List<?>> rowsOf) {
+        get(routing, "/v1/" + name, (request, response) -> {
+            var rows = rowsOf.apply(queries.requiredView());
+            if (wantsTable(request)) sendTable(response, rows);
+            else send(response, Map.of(name, rows));
+        });
+    }
+
+    private String firstShard() {
+        return facts.get().config().node().shards().getFirst();
+    }
+
+    private static Problem unserved(HttpException e) {
+        return new Problem(
+                e.status().code(),
+                e.status().reasonPhrase(),
+                String.valueOf(e.getMessage()),
+                "GET / lists what there is");
+    }
+
+    /// A browser goes on to the console; a program gets the links.
+    private static void front(ServerRequest request, ServerResponse response) {
+        boolean isBrowser = request.headers()
+                .first(HeaderNames.ACCEPT)
+                .filter(accepted -> accepted.contains("text/html"))
+                .isPresent();
+        if (isBrowser)
+            response.status(303).header(HeaderNames.LOCATION, "/console").send();
+        else send(response, index());
+    }
+
+    private static Map<String, Object> index() {
+        return Map.of(
+                "links",
+                List.of(
+                        "/console",
+                        "/health/live",
+                        "/health/ready",
+                        "/metrics",
+                        "/v1/node",
+                        "/v1/config",
+                        "/v1/replication?format=table",
+                        "/v1/topics?format=table",
+                        "/v1/groups?format=table",
+                        "/v1/queues?format=table",
+                        "/v1/clients?format=table"));
+    }
+
+    private void live(ServerResponse response) {
+        boolean alive = queries.isAlive();
+        response.status(alive ? 200 : 503);
+        send(response, new Liveness(alive));
+    }
+
+    private void ready(ServerResponse response) {
+        var health = queries.health();
+        response.status(health.isReady() ? 200 : 503);
+        send(response, new ReadyStatus(health.isReady(), health.reasons(), health.notes()));
+    }
+
+    /// Whether a user of the cluster may look (`action=get`) or change something (`action=update`): for programs
+    /// that let users in themselves.
+    private void access(ServerRequest request, ServerResponse response) {
+        var action = switch (request.query().first("action").orElse("get")) {
+            case "get" -> Action.GET;
+            case "update" -> Action.UPDATE;
+            default -> throw Problem.wrongParameter("the action is unknown", "get or update");
+        };
+        access.requireUser(request, action);
+        send(response, Map.of("allowed", true));
+    }
+
+    private void replication(ServerRequest request, ServerResponse response) {
+        var view = queries.requiredView();
+        if (wantsTable(request)) sendTable(response, ApiViews.replicaRows(view));
+        else send(response, ApiViews.replication(view, queries.health()));
+    }
+
+    private void checksum(ServerRequest request, ServerResponse response) {
+        var shard = shard(request);
+        long from = position(request, "from");
+        long to = position(request, "to");
+        if (from < 0 || from > to) {
+            throw Problem.wrongParameter(
+                    "from " + from + " and to " + to + " are not a valid range", "0 <= from <= to");
+        }
+        try {
+            checksums.answer(response, shard, from, to);
+        } catch (IllegalArgumentException e) {
+            throw Problem.wrongParameter(String.valueOf(e.getMessage()), "GET /v1/replication lists the broker names");
+        }
+    }
+
+    private String shard(ServerRequest request) {
+        return request.query().first("group").orElse(firstShard());
+    }
+
+    private void unserved(ServerRequest request, ServerResponse response) {
+        access.checkMessages(request);
+        var shard = shard(request);
+        long from = position(request, "from");
+        var found = Problem.checked("GET /v1/replication lists the broker names", () -> queries.unserved(shard, from));
+        send(
+                response,
+                new UnservedRange(
+                        shard,
+                        found.safeEnd(),
+                        found.from(),
+                        found.to(),
+                        found.end(),
+                        Optional.of(found.messages().asByteBuffer())));
+    }
+
+    static long position(ServerRequest request, String name) {
+        var text = request.query().first(name).orElse("");
+        try {
+            return Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw Problem.wrongParameter(name + " is '" + text + "'", "give a position: ?from=0&to=4096");
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop();
+        connections.close();
+    }
+}

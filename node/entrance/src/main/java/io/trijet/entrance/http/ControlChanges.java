@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static io.trijet.entrance.http.HttpAnswers.send;
+
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.AnswerJson;
+import io.trijet.api.answer.ChangeAnswers.ClockResult;
+import io.trijet.api.answer.ChangeAnswers.DrainResult;
+import io.trijet.api.answer.ChangeAnswers.Handover;
+import io.trijet.api.answer.ChangeAnswers.Promotion;
+import io.trijet.api.answer.ChangeAnswers.UpgradeResult;
+import io.trijet.broker.upgrade.UpgradeOutcome;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.PromoteOutcome;
+import io.trijet.replication.TransferOutcome;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/// The routes of the control API that change something: POST requests with a JSON body that no web page of
+/// another site can send (`HttpAccess`).
+final class ControlChanges {
+    private static final Logger LOG = LoggerFactory.getLogger(ControlChanges.class);
+    /// Clients poll their routes every 30 s by default.
+    private static final int MAX_LINGER_MILLIS = 120_000;
+
+    private final NodeQueries queries;
+    private final HttpAccess access;
+    private final String firstShard;
+
+    /// `firstShard` is used if a body names no shard.
+    ControlChanges(NodeQueries queries, HttpAccess access, String firstShard) {
+        this.queries = queries;
+        this.access = access;
+        this.firstShard = firstShard;
+    }
+
+    void routes(HttpRouting.Builder routing) {
+        routing.post("/v1/promote", this::promote)
+                .post("/v1/transfer", this::transfer)
+                .post("/v1/drain", this::drain)
+                .post("/v1/upgrade/finish", this::finishUpgrade)
+                .post("/v1/clock/confirm", this::confirmClock);
+    }
+
+    private void promote(ServerRequest request, ServerResponse response) {
+        var body = change(request);
+        var shard = shard(body, "acceptDataLoss");
+        boolean acceptDataLoss = body.path("acceptDataLoss").asBoolean(false);
+        LOG.info("promotion asked for broker={} acceptDataLoss={} remote={}", shard, acceptDataLoss, remote(request));
+        var outcome = Problem.checked(
+                "GET /v1/replication lists the broker names", () -> queries.promote(shard, acceptDataLoss));
+        switch (outcome) {
+            case PromoteOutcome.Promoted promoted ->
+                send(response, new Promotion(promoted.term(), promoted.lostBytes(), promoted.lostMessages()));
+            case PromoteOutcome.Refused(var why) ->
+                throw new Problem(
+                        409,
+                        "Not promoted",
+                        why,
+                        acceptDataLoss
+                                ? "see the reason"
+                                : "resolve the reason, or accept the loss with acceptDataLoss true");
+        }
+    }
+
+    private void transfer(ServerRequest request, ServerResponse response) {
+        var body = change(request);
+        var shard = shard(body, "to");
+        var to = body.path("to").asString("");
+        if (to.isBlank()) throw Problem.wrongParameter("field 'to' is missing", "send for example {\"to\":\"n1\"}");
+        LOG.info("transfer asked for broker={} to={} remote={}", shard, to, remote(request));
+        var outcome = Problem.checked(
+                "GET /v1/replication lists broker names and nodes", () -> queries.transfer(shard, new NodeId(to)));
+        switch (outcome) {
+            case TransferOutcome.Transferred(var leader, long term) ->
+                send(response, new Handover(leader.name(), term));
+            case TransferOutcome.Refused(var why) ->
+                throw new Problem(
+                        409,
+                        "Not transferred",
+                        why,
+                        "GET /v1/replication shows the leader and which nodes have caught up");
+        }
+    }
+
+    private void finishUpgrade(ServerRequest request, ServerResponse response) {
+        change(request);
+        LOG.info("end of the upgrade asked for remote={}", remote(request));
+        switch (queries.finishUpgrade()) {
+            case UpgradeOutcome.Finished(int level) -> send(response, new UpgradeResult(level));
+            case UpgradeOutcome.Unfinished(var why) ->
+                throw new Problem(
+                        409, "Upgrade not finished", why, "every node must run this version and be connected");
+        }
+    }
+
+    private void confirmClock(ServerRequest request, ServerResponse response) {
+        change(request);
+        LOG.info("the clock was confirmed remote={}", remote(request));
+        queries.confirmClock().ifPresent(why -> {
+            throw new Problem(409, "Clock not confirmed", why, "correct the clock of this node, or of the others");
+        });
+        send(response, new ClockResult(true));
+    }
+
+    /// Released programs may send fields that mean nothing here. But in a body that names no broker name such a field
+    /// may be the name, misspelt, and the first one is not meant.
+    private String shard(JsonNode body, String otherField) {
+        for (var field : List.of("brokerName", "group"))
+            if (body.hasNonNull(field)) return body.path(field).asString(firstShard);
+        requireKnown(body, "brokerName", "group", otherField);
+        return firstShard;
+    }
+
+    /// Refuses a body with any other field: a misspelt one would be taken for one that is left out.
+    static void requireKnown(JsonNode body, String... fields) {
+        for (var name : body.propertyNames())
+            if (!List.of(fields).contains(name))
+                throw Problem.wrongParameter(
+                        "there is no field '" + name + "'", "the fields are " + String.join(", ", fields));
+    }
+
+    private void drain(ServerRequest request, ServerResponse response) {
+        int lingerMillis = lingerMillis(change(request));
+        LOG.info("drain asked for lingerMillis={} remote={}", lingerMillis, remote(request));
+        if (!queries.drain(Duration.ofMillis(lingerMillis)))
+            throw new Problem(
+                    409,
+                    "Not drained",
+                    "no other node could take over the lead from this node within " + lingerMillis + " ms",
+                    "GET /v1/replication shows which nodes have caught up; without lingerMillis the node is drained"
+                            + " anyway");
+        send(response, new DrainResult(true));
+    }
+
+    private static int lingerMillis(JsonNode body) {
+        var given = body.path("lingerMillis");
+        if (given.isMissingNode()) return 0;
+        int millis = given.isInt() ? given.intValue() : -1;
+        if (millis < 0 || millis > MAX_LINGER_MILLIS)
+            throw Problem.wrongParameter(
+                    "lingerMillis is " + given, "give milliseconds from 0 to " + MAX_LINGER_MILLIS);
+        return millis;
+    }
+
+    private static String remote(ServerRequest request) {
+        return request.remotePeer().host() + ":" + request.remotePeer().port();
+    }
+
+    /// The JSON body of a request that may change something.
+    private JsonNode change(ServerRequest request) {
+        return body(access, request);
+    }
+
+    /// The same for other routes.
+    static JsonNode body(HttpAccess access, ServerRequest request) {
+        access.checkChange(request);
+        var bytes = request.content().hasEntity() ? request.content().as(byte[].class) : new byte[0];
+        try {
+            return bytes.length == 0 ? AnswerJson.MAPPER.createObjectNode() : AnswerJson.MAPPER.readTree(bytes);
+        } catch (JacksonException e) {
+            throw Problem.wrongParameter("the body is not JSON: " + e.getOriginalMessage(), "send {} or the fields");
+        }
+    }
+}

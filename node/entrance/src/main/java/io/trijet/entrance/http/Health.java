@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.broker.view.NodeView;
+import io.trijet.broker.view.Refusal;
+import io.trijet.shard.state.BrokerState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Health of a node, for people: what `/health/ready`, `trijet status`, the console and the metrics tell alike.
+///
+/// `reasons` say why clients should not be sent here; empty if the node is ready.
+/// `refusals` say what it refuses all the same, as sends when its disk is full; `troubles`,
+/// why it does not count in a shard. `warnings` need an operator, too, and keep no client from anything.
+public record Health(List<String> reasons, List<String> refusals, List<String> troubles, List<String> warnings) {
+    public Health {
+        reasons = List.copyOf(reasons);
+        refusals = List.copyOf(refusals);
+        troubles = List.copyOf(troubles);
+        warnings = List.copyOf(warnings);
+    }
+
+    static Health of(List<String> reasons, Optional<NodeView> view, List<String> warnings) {
+        return new Health(
+                reasons,
+                view.map(Health::refusals).orElse(List.of()),
+                view.map(Health::troubles).orElse(List.of()),
+                warnings);
+    }
+
+    public boolean isReady() {
+        return reasons.isEmpty();
+    }
+
+    /// All but the reasons: `/health/ready` has them together.
+    List<String> notes() {
+        return Stream.of(refusals, troubles, warnings).flatMap(List::stream).toList();
+    }
+
+    private static List<String> troubles(NodeView view) {
+        return view.shards().stream()
+                .filter(shard -> !shard.replication().trouble().isEmpty())
+                .map(shard -> shard.name() + ": " + shard.replication().trouble())
+                .toList();
+    }
+
+    /// A sentence for each cause, which several broker names may share.
+    private static List<String> refusals(NodeView view) {
+        var names = new LinkedHashMap<Refusal, List<String>>();
+        for (var shard : view.shards()) {
+            for (var refusal : shard.refusals())
+                names.computeIfAbsent(refusal, _ -> new ArrayList<>()).add(shard.name());
+        }
+        var sentences = new ArrayList<String>();
+        names.forEach((refusal, shards) -> sentences.add(sentence(refusal, String.join(", ", shards))));
+        if (!view.shards().isEmpty())
+            for (var closed : view.shards()
+                    .getFirst()
+                    .state()
+                    .keyValues(BrokerState.CLOSED_BROKERS)
+                    .keySet()) sentences.add(closed + " is closed to producers: 'mqadmin addWritePerm' opens it");
+        return sentences;
+    }
+
+    private static String sentence(Refusal refusal, String shards) {
+        return switch (refusal.kind()) {
+            case SENDS -> "sends to " + shards + " are refused here: " + refusal.why();
+            case SOME_SENDS -> "some sends to " + shards + " are refused: " + refusal.why();
+            case SOME_PULLS -> "some pulls from " + shards + " are refused here: " + refusal.why();
+        };
+    }
+}

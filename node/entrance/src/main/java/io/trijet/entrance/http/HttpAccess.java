@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerRequest;
+import io.trijet.entrance.login.Person;
+import io.trijet.http.AccessRule;
+import io.trijet.http.Callers;
+import io.trijet.http.RequestSource;
+import io.trijet.protocol.access.Action;
+import io.trijet.protocol.access.Credentials;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Decides who may use the control API: anybody, processes on this machine, who has the node's token, a user of the
+/// cluster with HTTP's basic authentication, or a person who logged in at a provider (`Logins`).
+///
+/// A process on this machine is trusted, unless it is a proxy or `http-trust-local` is off. For other callers, changes
+/// and messages need the token, or a user who may `Update` the cluster; with `authentication = enforcing` all but the
+/// open pages needs a user who may `Get` it.
+final class HttpAccess {
+    /// Asks the cluster's users.
+    interface Users {
+        /// Why this user may not do this to the cluster, or empty. `what` and `host` are for the log.
+        Optional<String> refusal(Credentials given, Action action, String what, String host);
+
+        /// The same for a person, who may do what the cluster's roles permit.
+        Optional<String> refusal(Person person, Action action, String what, String host);
+    }
+
+    /// Policy for pages that need no user even if others do. `openPages` are first parts of paths.
+    record Policy(boolean isEnforcing, Set<String> openPages, boolean trustsLocalCallers) {
+        Policy {
+            openPages = Set.copyOf(openPages);
+        }
+
+        boolean isOpen(String path) {
+            if (!isEnforcing || path.equals("/")) return true;
+            int end = path.indexOf('/', 1);
+            return openPages.contains(path.substring(1, end < 0 ? path.length() : end));
+        }
+    }
+
+    /// Who is known: the cluster's users, and people who logged in elsewhere.
+    record Known(Users users, Logins logins) {}
+
+    private final AccessRule rule;
+    /// Names the token's file to who is refused.
+    private final Path tokenFile;
+    private final Callers callers;
+    private final Policy policy;
+    private final Users users;
+    private final Logins logins;
+
+    HttpAccess(AccessRule rule, Path tokenFile, Callers callers, Policy policy, Known known) {
+        this.rule = rule;
+        this.tokenFile = tokenFile;
+        this.callers = callers;
+        this.policy = policy;
+        users = known.users;
+        logins = known.logins;
+    }
+
+    /// Throws a `Problem` for a caller who may not read the page.
+    void checkReading(ServerRequest request) {
+        refuse(rule.refuseHost(RequestSource.of(request)));
+        var path = request.path().path();
+        if (!policy.isOpen(path) && !logins.isOpen(path)) checkTrusted(request, Action.GET);
+    }
+
+    /// Throws a `Problem` for a caller who may not read messages.
+    void checkMessages(ServerRequest request) {
+        checkTrusted(request, Action.UPDATE);
+    }
+
+    /// Throws a `Problem` for a caller who may change nothing, or does not ask as programs do.
+    void checkChange(ServerRequest request) {
+        var source = RequestSource.of(request);
+        refuse(rule.refuseHost(source));
+        if (!isJson(request.headers().first(HeaderNames.CONTENT_TYPE).orElse("")))
+            throw new Problem(
+                    415,
+                    "JSON only",
+                    "a change needs Content-Type: application/json",
+                    "add the header and a JSON body");
+        refuse(rule.refusePage(source));
+        checkTrusted(request, Action.UPDATE);
+    }
+
+    private void checkTrusted(ServerRequest request, Action action) {
+        if (!isTrusted(request)) requireUser(request, action);
+    }
+
+    private boolean isTrusted(ServerRequest request) {
+        var authorization = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
+        boolean isTrustedByPlace =
+                policy.trustsLocalCallers && rule.trustsPlace(RequestSource.of(request), callers.isLocal(request));
+        return isTrustedByPlace || rule.hasToken(authorization);
+    }
+
+    /// Throws a `Problem` for a caller who is let in, but for less than everything.
+    void checkSuper(ServerRequest request, Predicate<String> isSuper) {
+        var given = Credentials.ofBasic(
+                request.headers().first(HeaderNames.AUTHORIZATION).orElse(""));
+        boolean isOther = given.isPresent()
+                ? !isSuper.test(given.get().user())
+                : !isTrusted(request) && logins.person(request).isPresent();
+        if (isOther) throw Problem.denied("Settings can only be changed by super user");
+    }
+
+    /// Throws a `Problem` unless the request has a user of the cluster who may do this to it, wherever it comes from.
+    void requireUser(ServerRequest request, Action action) {
+        var authorization = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
+        var given = Credentials.ofBasic(authorization);
+        var what = request.prologue().method().text() + " " + request.path().path();
+        var host = request.remotePeer().host();
+        var why = given.isPresent()
+                ? users.refusal(given.get(), action, what, host)
+                : users.refusal(
+                        logins.person(request).orElseThrow(() -> Problem.wantsToken(tokenFile)), action, what, host);
+        if (why.isPresent()) throw Problem.denied(why.get());
+    }
+
+    /// A page of another site cannot send this type without asking the server first.
+    static boolean isJson(String contentType) {
+        return contentType.split(";", 2)[0].strip().equalsIgnoreCase("application/json");
+    }
+
+    private static void refuse(Optional<AccessRule.Refusal> refusal) {
+        if (refusal.isEmpty()) return;
+        var found = refusal.get();
+        throw new Problem(found.status(), found.title(), found.why(), found.hint());
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.AnswerJson;
+import io.trijet.runtime.text.Table;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import tools.jackson.core.type.TypeReference;
+
+/// Writes the control API's responses: JSON that ends with a newline, a table for `?format=table`, or a
+/// problem.
+final class HttpAnswers {
+    private static final TypeReference<LinkedHashMap<String, Object>> FIELDS = new TypeReference<>() {};
+
+    private HttpAnswers() {}
+
+    static void send(ServerResponse response, Object page) {
+        send(response, "application/json", page);
+    }
+
+    static void refuse(ServerResponse response, Problem problem) {
+        response.status(problem.status());
+        if (problem.status() == 401) response.header(HeaderNames.WWW_AUTHENTICATE, "Basic realm=\"Trijet node\"");
+        send(response, "application/problem+json", problem.body());
+    }
+
+    private static void send(ServerResponse response, String type, Object page) {
+        response.header(HeaderNames.CONTENT_TYPE, type).send(written(page));
+    }
+
+    /// The encoded response body.
+    static byte[] written(Object page) {
+        return (AnswerJson.text(page) + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    static boolean wantsTable(ServerRequest request) {
+        return request.query().first("format").orElse("json").equals("table");
+    }
+
+    /// A column for each field of the rows.
+    static void sendTable(ServerResponse response, List<?> rows) {
+        var fields = rows.stream()
+                .map(row -> AnswerJson.MAPPER.convertValue(row, FIELDS))
+                .toList();
+        response.header(HeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8")
+                .send(Table.of(fields).getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/// Limits how many requests are served at once whose answers can take megabytes of heap. For virtual threads only.
+///
+/// Each kind of route has its own limit, so a slow backup delays neither the console nor the metrics.
+final class LargeAnswers {
+    static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final Map<String, Semaphore> byPath = new HashMap<>();
+    private final Duration patience;
+
+    /// `patience`: how long a request waits for its turn.
+    LargeAnswers(Duration patience) {
+        this.patience = patience;
+        limit(2, "/v1/console/messages", "/v1/console/dead-letters", "/v1/console/send-again");
+        limit(
+                4,
+                "/v1/backup/extent",
+                "/v1/backup/records",
+                "/v1/backup/kept",
+                "/v1/backup/checkpoint",
+                "/v1/log/unserved");
+        limit(2, "/v1/topics", "/v1/groups", "/v1/queues", "/v1/clients");
+        limit(4, "/v1/console/topics", "/v1/console/traffic", "/v1/console/consumers", "/v1/console/consumer");
+        limit(4, "/metrics");
+    }
+
+    private void limit(int requestCount, String... paths) {
+        var turns = new Semaphore(requestCount, true);
+        for (var path : paths) byPath.put(path, turns);
+    }
+
+    /// Runs `answer`, which builds and sends the answer, when it is the request's turn.
+    void serve(String path, Runnable answer) {
+        var turns = byPath.get(path);
+        if (turns == null) {
+            answer.run();
+            return;
+        }
+        if (!acquire(turns))
+            throw new Problem(429, "Busy", "too many requests like " + path + " are running", "try again in a moment");
+        try {
+            answer.run();
+        } finally {
+            turns.release();
+        }
+    }
+
+    private boolean acquire(Semaphore turns) {
+        try {
+            return turns.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}

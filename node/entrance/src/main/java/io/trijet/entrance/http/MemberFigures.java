@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.ConsolePages.BrokerName;
+import io.trijet.api.answer.ConsolePages.Copy;
+import io.trijet.api.answer.ConsolePages.Member;
+import io.trijet.api.answer.ConsolePages.Members;
+import io.trijet.broker.view.NodeView;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.KvTable;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.json.JsonValue;
+import io.trijet.replication.ReplicationView;
+import io.trijet.replication.ReplicationView.ReplicaView;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The state of all members, whichever of them is asked. Each one's own figures come from itself, over the
+/// connections between members; how far replicas are, from the leader. What nobody told is null.
+final class MemberFigures {
+    private final ClusterQueries cluster;
+    private final NodeView view;
+    /// Of each member, by broker name.
+    private final Map<NodeId, Map<String, Map<String, String>>> told = new HashMap<>();
+
+    private MemberFigures(ClusterQueries cluster, NodeView view) {
+        this.cluster = cluster;
+        this.view = view;
+    }
+
+    private record Question(NodeId member, String shard, ClusterQueries.Pending<KvTable> answer) {}
+
+    /// `own` is how the node is that answers.
+    static Members page(ClusterQueries cluster, NodeView view, Health own) {
+        return new MemberFigures(cluster, view)
+                .page(Stream.concat(own.reasons().stream(), own.notes().stream())
+                        .toList());
+    }
+
+    private Members page(List<String> warnings) {
+        var replicas = new HashMap<String, ClusterQueries.Pending<List<JsonObject>>>();
+        for (var shard : view.shards())
+            shard.replication()
+                    .leader()
+                    .ifPresent(leader -> replicas.put(
+                            shard.name(),
+                            cluster.askMember(
+                                    leader, shard.name(), RequestCode.GET_BROKER_HA_STATUS, MemberFigures::replicas)));
+        askMembers();
+        var shards = view.shards().stream()
+                .map(shard -> shard(
+                        shard.replication(),
+                        Optional.ofNullable(replicas.get(shard.name())).flatMap(ClusterQueries.Pending::await)))
+                .toList();
+        return new Members(
+                view.cluster(),
+                view.self().name(),
+                members().stream().map(this::member).toList(),
+                shards,
+                warnings);
+    }
+
+    /// All at once, then waits for each.
+    private void askMembers() {
+        var questions = new ArrayList<Question>();
+        for (var member : members())
+            for (var shard : view.shards())
+                questions.add(new Question(
+                        member.node(),
+                        shard.name(),
+                        cluster.askMember(
+                                member.node(), shard.name(), RequestCode.GET_BROKER_RUNTIME_INFO, KvTable::fromJson)));
+        for (var question : questions)
+            question.answer()
+                    .await()
+                    .ifPresent(table -> told.computeIfAbsent(question.member(), _ -> new HashMap<>())
+                            .put(question.shard(), table.table()));
+    }
+
+    private List<ReplicaView> members() {
+        return view.shards().isEmpty()
+                ? List.of()
+                : view.shards().getFirst().replication().replicas();
+    }
+
+    private static List<JsonObject> replicas(JsonValue body) {
+        return JsonObject.asObject("replicas", body).array("haConnectionInfo").stream()
+                .map(replica -> JsonObject.asObject("a replica", replica))
+                .toList();
+    }
+
+    private Member member(ReplicaView member) {
+        var own = told.getOrDefault(member.node(), Map.of()).values();
+        return new Member(
+                member.node().name(),
+                !own.isEmpty(),
+                member.state().name().toLowerCase(Locale.ROOT),
+                member.silentMillis(),
+                numbers(own, "bootTimestamp").max(Comparator.naturalOrder()).map(Double::longValue),
+                numbers(own, "commitLogDiskRatio").max(Comparator.naturalOrder()),
+                refusals(own),
+                numbers(own, "putTps").reduce(Double::sum),
+                numbers(own, "getTransferredTps").reduce(Double::sum));
+    }
+
+    /// Several broker names may share a cause.
+    private static List<String> refusals(Collection<Map<String, String>> tables) {
+        return tables.stream()
+                .map(table -> table.getOrDefault("refusals", ""))
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Double> numbers(Collection<Map<String, String>> tables, String key) {
+        return tables.stream().flatMap(table -> number(table.get(key)).stream());
+    }
+
+    /// Rates are those of the last 10, 60 and 600 seconds.
+    private static Optional<Double> number(@Nullable String text) {
+        try {
+            return text == null ? Optional.empty() : Optional.of(Double.parseDouble(text.split(" ", 2)[0]));
+        } catch (NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+
+    private BrokerName shard(ReplicationView shard, Optional<List<JsonObject>> followers) {
+        return new BrokerName(
+                shard.shard(),
+                shard.mode().name().toLowerCase(Locale.ROOT),
+                shard.leader().map(NodeId::name),
+                shard.leadership().term(),
+                shard.replicas().stream()
+                        .map(replica -> replica(replica.node(), shard, followers))
+                        .toList());
+    }
+
+    private Copy replica(NodeId node, ReplicationView shard, Optional<List<JsonObject>> followers) {
+        boolean leads = shard.leader().equals(Optional.of(node)) && followers.isPresent();
+        var address = cluster.addressOf(node, shard.shard()).toString();
+        var seen = followers.stream()
+                .flatMap(List::stream)
+                .filter(one -> one.text("addr", "").equals(address))
+                .findFirst();
+        var own = told.getOrDefault(node, Map.of()).getOrDefault(shard.shard(), Map.of());
+        return new Copy(
+                node.name(),
+                number(own.get("commitLogMaxOffset")).map(Double::longValue),
+                leads ? Optional.of(0L) : seen.map(one -> one.number("diff", 0)),
+                leads ? Optional.of(true) : seen.map(one -> one.bool("inSync", false)));
+    }
+}

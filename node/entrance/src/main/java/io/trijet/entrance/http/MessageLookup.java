@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.helidon.webserver.http.ServerRequest;
+import io.trijet.api.answer.MessagePage;
+import io.trijet.api.answer.MessagePage.ListedMessage;
+import io.trijet.entrance.http.MessageRow.Position;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Finds messages by id, by key, or by the time at which they were stored, as this node has them.
+///
+/// An id is the place of a message (`offsetMsgId`), or the unique key that its producer gave it (`msgId`).
+final class MessageLookup {
+    private static final int MAX_FOUND = 32;
+    private static final int MAX_TEXT = 64 * 1024;
+
+    private final NodeQueries node;
+    private final ClusterQueries cluster;
+    private final TopicReader reader;
+
+    MessageLookup(NodeQueries node, ClusterQueries cluster) {
+        this.node = node;
+        this.cluster = cluster;
+        reader = new TopicReader(node, cluster);
+    }
+
+    /// `?id=` of a place needs nothing else; all others need `topic=` too. Without any, the newest messages.
+    MessagePage answer(ServerRequest request) {
+        var query = request.query();
+        var id = query.first("id").map(String::strip).filter(text -> !text.isEmpty());
+        if (id.isPresent()) {
+            var found = at(id.get());
+            if (found.isPresent()) return page(List.of(found.get()));
+        }
+        var topic = query.first("topic")
+                .filter(text -> !text.isBlank())
+                .orElseThrow(() -> Problem.wrongParameter(
+                        id.isPresent() ? "there is no message at '" + id.get() + "'" : "topic is missing",
+                        "name the topic too: only ids that hold a place (offsetMsgId) do without"));
+        var key = id.or(() -> query.first("key").map(String::strip).filter(text -> !text.isEmpty()));
+        if (key.isPresent()) return page(withKey(topic, key.get(), 0));
+        return page(listed(request, topic), MessageLookup::listed);
+    }
+
+    private TopicReader.Page listed(ServerRequest request, String topic) {
+        var query = request.query();
+        var since = query.first("since").filter(text -> !text.isEmpty());
+        var last = query.first("after").filter(text -> !text.isEmpty()).map(Position::parse);
+        if (since.isPresent())
+            return last.isPresent()
+                    ? reader.after(topic, last.get())
+                    : reader.since(topic, ControlApi.position(request, "since"));
+        return last.isPresent() ? reader.before(topic, last.get()) : reader.newest(topic);
+    }
+
+    private static MessagePage page(List<MessageRow> rows) {
+        return page(new TopicReader.Page(rows, Optional.empty()), MessageLookup::listed);
+    }
+
+    /// `list` makes an entry of a message.
+    static MessagePage page(TopicReader.Page read, Function<MessageRow, ListedMessage> list) {
+        return new MessagePage(
+                read.rows().stream().map(list).toList(), read.next().map(Position::text));
+    }
+
+    private static ListedMessage listed(MessageRow row) {
+        return new ListedMessage(row.message(), Optional.empty());
+    }
+
+    /// The message at the place that an id names.
+    private Optional<MessageRow> at(String id) {
+        try {
+            long offset = MessageId.parse(id).physicalOffset();
+            var shards = node.requiredView().shards();
+            int number = ClusterQueries.shardOf(offset);
+            if (number >= shards.size()) return Optional.empty();
+            return cluster.find(offset)
+                    .map(message ->
+                            MessageRow.of(message, number, shards.get(number).name(), MAX_TEXT));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The messages of a topic that have this key, or this unique key, the newest first.
+    List<MessageRow> withKey(String topic, String key, long sinceMillis) {
+        var fields = Fields.of(
+                "topic",
+                topic,
+                "key",
+                key,
+                "maxNum",
+                Integer.toString(MAX_FOUND),
+                "beginTimestamp",
+                Long.toString(sinceMillis),
+                "endTimestamp",
+                Long.toString(Long.MAX_VALUE));
+        var shards = node.requiredView().shards();
+        var asked = shards.stream()
+                .map(shard -> cluster.messages(shard.name(), RequestCode.QUERY_MESSAGE, fields))
+                .toList();
+        var rows = new ArrayList<MessageRow>();
+        for (int number = 0; number < shards.size(); number++) {
+            var bytes = asked.get(number).await();
+            if (bytes.isEmpty()) continue;
+            for (var message : MessageCodec.decodeAll(bytes.get()))
+                rows.add(MessageRow.of(message, number, shards.get(number).name(), MAX_TEXT));
+        }
+        rows.sort(Comparator.reverseOrder());
+        return rows;
+    }
+}

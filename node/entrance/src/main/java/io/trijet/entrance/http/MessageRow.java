@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.MessagePage.FoundMessage;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.message.StoredMessage;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// One message for people, in the order in which the messages of a topic
+/// are listed.
+record MessageRow(Position position, FoundMessage message) implements Comparable<MessageRow> {
+    /// A message's place in its topic: by time, then by queue. `shard` is the number of a broker name.
+    record Position(long millis, int shard, int queueId, long queueOffset) implements Comparable<Position> {
+        private static final Comparator<Position> ORDER = Comparator.comparingLong(Position::millis)
+                .thenComparingInt(Position::shard)
+                .thenComparingInt(Position::queueId)
+                .thenComparingLong(Position::queueOffset);
+
+        @Override
+        public int compareTo(Position other) {
+            return ORDER.compare(this, other);
+        }
+
+        /// Whether a queue is before (-1), the same as, or after (1) that of this message.
+        int side(int otherShard, int otherQueue) {
+            int byGroup = Integer.compare(otherShard, shard);
+            return byGroup != 0 ? byGroup : Integer.compare(otherQueue, queueId);
+        }
+
+        /// As a caller gives it back for the next page.
+        String text() {
+            return millis + "." + shard + "." + queueId + "." + queueOffset;
+        }
+
+        static Position parse(String text) {
+            var parts = text.split("\\.", -1);
+            try {
+                if (parts.length == 4)
+                    return new Position(
+                            Long.parseLong(parts[0]),
+                            Integer.parseInt(parts[1]),
+                            Integer.parseInt(parts[2]),
+                            Long.parseLong(parts[3]));
+            } catch (NumberFormatException _) {
+                // Said below.
+            }
+            throw Problem.wrongParameter("after is '" + text + "'", "give what 'next' of the page before says");
+        }
+    }
+
+    /// With at most `maxText` bytes of the body.
+    static MessageRow of(StoredMessage message, int shardNumber, String shard, int maxText) {
+        var properties = new TreeMap<String, String>();
+        message.properties().forEach(properties::put);
+        var position = new Position(message.storeTimestamp(), shardNumber, message.queueId(), message.queueOffset());
+        var found = new FoundMessage(
+                message.offsetMessageId(),
+                Optional.ofNullable(properties.get(PropertyNames.UNIQUE_KEY)),
+                message.topic(),
+                shard,
+                message.queueId(),
+                message.queueOffset(),
+                Optional.ofNullable(properties.get(PropertyNames.KEYS)),
+                Optional.ofNullable(properties.get(PropertyNames.TAGS)),
+                message.bornTimestamp(),
+                message.bornHost().toString(),
+                message.storeTimestamp(),
+                message.reconsumeTimes(),
+                properties,
+                Optional.of(MessageText.of(message, maxText)));
+        return new MessageRow(position, found);
+    }
+
+    @Override
+    public int compareTo(MessageRow other) {
+        return position.compareTo(other.position);
+    }
+}

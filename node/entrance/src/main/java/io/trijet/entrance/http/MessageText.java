@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.MessagePage.BodyText;
+import io.trijet.protocol.message.MessageSysFlag;
+import io.trijet.protocol.message.StoredMessage;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+
+/// Reads the beginning of a message's body for people. Pure.
+final class MessageText {
+    /// By their number in the message. Clients before RocketMQ 5 only know zlib, and give none.
+    private static final List<String> COMPRESSIONS = List.of("zlib", "lz4", "zstd", "zlib");
+
+    private MessageText() {}
+
+    static BodyText of(StoredMessage message, int maxBytes) {
+        long stored = message.body().byteSize();
+        boolean isWhole = stored <= maxBytes;
+        var bytes = message.body().asSlice(0, Math.min(stored, maxBytes)).toArray(ValueLayout.JAVA_BYTE);
+        if ((message.sysFlag() & MessageSysFlag.COMPRESSED) == 0) return text(bytes, stored, isWhole);
+        int kind = (message.sysFlag() & MessageSysFlag.COMPRESSION_MASK) >> 8;
+        var name = kind < COMPRESSIONS.size() ? COMPRESSIONS.get(kind) : "compressed";
+        return new BodyText(HexFormat.of().formatHex(bytes), name, stored, isWhole);
+    }
+
+    private static BodyText text(byte[] bytes, long stored, boolean isWhole) {
+        var decoder = StandardCharsets.UTF_8
+                .newDecoder()
+                .onMalformedInput(CodingErrorAction.REPORT)
+                .onUnmappableCharacter(CodingErrorAction.REPORT);
+        var text = CharBuffer.allocate(bytes.length);
+        // The end of a beginning may be the first half of a letter.
+        var result = decoder.decode(ByteBuffer.wrap(bytes), text, isWhole);
+        if (result.isError() || isBinary(text.flip()))
+            return new BodyText(HexFormat.of().formatHex(bytes), "hex", stored, isWhole);
+        return new BodyText(text.toString(), "utf-8", stored, isWhole);
+    }
+
+    private static boolean isBinary(CharBuffer text) {
+        return text.chars().anyMatch(letter -> letter < ' ' && letter != '\n' && letter != '\r' && letter != '\t');
+    }
+}

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.broker.BrokerNode;
+import io.trijet.broker.backup.ConfirmedEnd;
+import io.trijet.broker.log.BackupPiece;
+import io.trijet.broker.log.ChecksumCaller;
+import io.trijet.broker.log.QueuePage;
+import io.trijet.broker.log.UnservedMessages;
+import io.trijet.broker.upgrade.UpgradeOutcome;
+import io.trijet.broker.view.NodeView;
+import io.trijet.entrance.login.Person;
+import io.trijet.entrance.metrics.StoredTimes.Place;
+import io.trijet.environment.Lane;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.access.Action;
+import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.replication.PromoteOutcome;
+import io.trijet.replication.TransferOutcome;
+import io.trijet.runtime.BlockedLoopDetector;
+import io.trijet.shard.config.NodeList;
+import io.trijet.shard.request.QueryCaller;
+import io.trijet.shard.retention.DeletionForecasts;
+import io.trijet.shard.retention.RetentionAgreement;
+import io.trijet.storage.index.Checkpoints;
+import io.trijet.storage.kept.KeptAnswer;
+import io.trijet.storage.kept.KeptAsk;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Sends queries to the node and waits for the answers, each with a deadline. For virtual threads only.
+public final class NodeQueries implements HttpAccess.Users {
+    private static final Duration QUICK = Duration.ofSeconds(1);
+    private static final Duration LONG = Duration.ofSeconds(30);
+
+    private final Supplier<Optional<BrokerNode>> node;
+    private final Lane lane;
+    private final Supplier<Optional<String>> portTrouble;
+    private final BlockedLoopDetector loops;
+    private final Supplier<List<String>> warnings;
+
+    /// `node` is empty until the log is recovered; `lane` is the one whose health stands for the node's;
+    /// `portTrouble` says why a port for clients is closed that should be open; `warnings` are the process's own.
+    public NodeQueries(
+            Supplier<Optional<BrokerNode>> node,
+            Lane lane,
+            Supplier<Optional<String>> portTrouble,
+            BlockedLoopDetector loops,
+            Supplier<List<String>> warnings) {
+        this.node = node;
+        this.lane = lane;
+        this.portTrouble = portTrouble;
+        this.loops = loops;
+        this.warnings = warnings;
+    }
+
+    /// True if the lane runs its tasks, or waits for a disk: killing a node that waits for one only takes
+    /// effect when the disk answers.
+    public boolean isAlive() {
+        return loops.isInKernel() || isLaneRunning();
+    }
+
+    private boolean isLaneRunning() {
+        return NodeQueries.<Boolean>ask(QUICK, answer -> lane.post(() -> answer.accept(true)))
+                .orElse(false);
+    }
+
+    /// The node's current view, or the previous one if the lane is too busy; empty at the start.
+    Optional<NodeView> view() {
+        return node.get().map(known -> ask(QUICK, known::look).orElseGet(known::view));
+    }
+
+    /// How the node is. Does not use a lane, because it must answer if one hangs.
+    Health health() {
+        var known = node.get();
+        var ofNode = known.map(BrokerNode::warnings).orElse(List.of());
+        return Health.of(
+                unready(),
+                known.map(BrokerNode::view),
+                Stream.concat(warnings.get().stream(), ofNode.stream()).toList());
+    }
+
+    private List<String> unready() {
+        var blocked = loops.trouble();
+        if (blocked.isPresent()) return List.of(blocked.get());
+        var known = node.get();
+        return Readiness.reasons(
+                known.map(BrokerNode::view),
+                known.map(one -> one.leaderless(Readiness.ELECTION)).orElse(Set.of()),
+                portTrouble.get());
+    }
+
+    /// Why it is not believed that the node's clock is right; empty if it is.
+    Optional<String> confirmClock() {
+        return required(QUICK, answer -> known().confirmClock(answer));
+    }
+
+    NodeView requiredView() {
+        return view().orElseThrow(Problem::notYet);
+    }
+
+    PromoteOutcome promote(String shard, boolean acceptDataLoss) {
+        return required(LONG, answer -> known().promote(shard, acceptDataLoss, answer));
+    }
+
+    TransferOutcome transfer(String shard, NodeId to) {
+        return required(LONG, answer -> known().transfer(shard, to, answer));
+    }
+
+    /// How many messages of a shard that retention would delete; empty if they were not counted in time.
+    Optional<Long> deletedBy(DeletionForecasts.Forecast forecast, RetentionAgreement after) {
+        return NodeQueries.<Long>ask(LONG, answer -> forecast.count(after, answer));
+    }
+
+    UpgradeOutcome finishUpgrade() {
+        return required(LONG, answer -> known().finishUpgrade(answer));
+    }
+
+    /// Why the nodes stay as they are; empty if they will change.
+    Optional<String> changeNodes(NodeList next) {
+        return required(LONG, answer -> known().changeNodes(next, answer));
+    }
+
+    /// Why the nodes would stay as they are; empty if they would change.
+    Optional<String> judgeNodes(NodeList next) {
+        return required(LONG, answer -> known().judgeNodes(next, answer));
+    }
+
+    /// The nodes that are to vote in every group, if that was ever said.
+    Set<NodeId> wantedVoters() {
+        return known().wantedVoters();
+    }
+
+    /// All nodes of the cluster.
+    Set<NodeId> members() {
+        return known().members();
+    }
+
+    /// `linger`: how long to wait for clients to change to other nodes first. False, and nothing changed, if
+    /// no other node could take over this node's shards meanwhile.
+    boolean drain(Duration linger) {
+        boolean mayLeave = linger.isZero()
+                || NodeQueries.<Boolean>required(LONG.plus(linger), answer -> known().stepDown(linger, answer));
+        if (mayLeave) required(LONG, answer -> known().drain(() -> answer.accept(true)));
+        return mayLeave;
+    }
+
+    /// `caller` gets the answer, however long that takes.
+    void checksum(String shard, long from, long to, ChecksumCaller caller) {
+        known().checksum(shard, from, to, caller);
+    }
+
+    UnservedMessages unserved(String shard, long from) {
+        return required(LONG, answer -> known().unserved(shard, from, answer));
+    }
+
+    ConfirmedEnd confirmedEnd(String shard) {
+        return required(LONG, answer -> ConfirmedEnd.ask(known(), shard, answer));
+    }
+
+    BackupPiece backupPiece(String shard, long from) {
+        return required(LONG, answer -> known().backupPiece(shard, from, answer));
+    }
+
+    KeptAnswer kept(String shard, KeptAsk ask) {
+        return required(LONG, answer -> known().kept(shard, ask, answer));
+    }
+
+    Optional<Checkpoints.Checkpoint> checkpoint(String shard) {
+        return required(LONG, answer -> known().checkpoint(shard, answer));
+    }
+
+    /// Refuses to speak of messages that only other nodes keep.
+    void requireKept(String shard) {
+        var others = known().keptElsewhere(shard);
+        if (others.isEmpty()) return;
+        throw new Problem(
+                409,
+                "Kept elsewhere",
+                "this node keeps no messages of " + shard,
+                "ask one of these: " + others.stream().map(NodeId::name).collect(Collectors.joining(", ")));
+    }
+
+    @Override
+    public Optional<String> refusal(Credentials given, Action action, String what, String host) {
+        return known().refusal(given, action, what, host);
+    }
+
+    @Override
+    public Optional<String> refusal(Person person, Action action, String what, String host) {
+        return known().access().refusal(person.name(), person.roles(), action, what, host);
+    }
+
+    /// Whether the cluster has a role that is called so.
+    boolean isRole(String name) {
+        return known().catalog().access().allRoles().contains(name);
+    }
+
+    BrokerNode known() {
+        return node.get().orElseThrow(Problem::notYet);
+    }
+
+    /// When messages were stored, of those that this node's replicas read in time.
+    Map<Place, Long> storedMillis(List<Place> places) {
+        var read = new ConcurrentHashMap<Place, Long>();
+        NodeQueries.<Boolean>ask(QUICK, whenDone -> {
+            var missing = new AtomicInteger(places.size());
+            for (var place : places) {
+                var wanted = new QueuePage.Wanted(place.queue(), new QueuePage.Start.Offset(place.offset()), false, 1);
+                known().queuePage(place.shard(), wanted, page -> {
+                    for (var message : page.messages()) read.put(place, MessageCodec.storeTimestamp(message, 0));
+                    if (missing.decrementAndGet() == 0) whenDone.accept(true);
+                });
+            }
+        });
+        return Map.copyOf(read);
+    }
+
+    private static <T> T required(Duration timeout, Consumer<QueryCaller<T>> question) {
+        return ask(timeout, question)
+                .orElseThrow(() -> new Problem(
+                        504, "No answer in time", "the node did not answer within " + timeout, "look at its log"));
+    }
+
+    private static <T> Optional<T> ask(Duration timeout, Consumer<QueryCaller<T>> question) {
+        var answer = new PendingQuery<T>();
+        question.accept(answer);
+        return answer.await(timeout);
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.config.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+
+/// The names by which people call this node's machine: those in its configuration, and its host name. Each also with
+/// the domains in which this machine looks up short names, as `mq1.example.com`, or as a pod of Kubernetes is called in
+/// full.
+final class OwnHostNames {
+    private static final Path KERNEL_NAME = Path.of("/proc/sys/kernel/hostname");
+    private static final Path RESOLVER = Path.of("/etc/resolv.conf");
+
+    private OwnHostNames() {}
+
+    static Set<String> of(ServerConfig config) {
+        var names = new HashSet<String>();
+        names.add(config.listening().http().host());
+        var member = config.memberAddresses().members().get(config.node().self());
+        if (member != null) names.add(member.host());
+        names.add(read(KERNEL_NAME).strip());
+        names.removeIf(String::isBlank);
+        return withDomains(names, read(RESOLVER));
+    }
+
+    /// `resolver` as in resolv.conf(5).
+    static Set<String> withDomains(Set<String> names, String resolver) {
+        var all = new HashSet<>(names);
+        for (var line : resolver.lines().map(String::strip).toList()) {
+            if (!line.matches("(search|domain)\\s.*")) continue;
+            var domains = line.split("\\s+", -1);
+            for (var domain : Arrays.asList(domains).subList(1, domains.length))
+                for (var name : names) all.add(name + "." + domain.replaceFirst("\\.$", ""));
+        }
+        return all;
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException _) {
+            // Not on Linux: the configuration's names are left.
+            return "";
+        }
+    }
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.ProblemDetails;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+
+/// An error response as in RFC 9457 (problem details), with a hint what to do.
+final class Problem extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final int status;
+    private final String title;
+    private final String hint;
+    private final String tokenFile;
+
+    Problem(int status, String title, String detail, String hint) {
+        this(status, title, detail, hint, "");
+    }
+
+    private Problem(int status, String title, String detail, String hint, String tokenFile) {
+        super(detail);
+        this.tokenFile = tokenFile;
+        this.status = status;
+        this.title = title;
+        this.hint = hint;
+    }
+
+    static Problem wrongParameter(String detail, String hint) {
+        return new Problem(400, "Wrong parameter", detail, hint);
+    }
+
+    /// The answer; a wrong parameter if it is refused as an illegal argument.
+    static <T> T checked(String hint, Supplier<T> answer) {
+        try {
+            return answer.get();
+        } catch (IllegalArgumentException e) {
+            throw wrongParameter(String.valueOf(e.getMessage()), hint);
+        }
+    }
+
+    /// A query threw on a lane, which has logged the exception.
+    static Problem failedQuery() {
+        return new Problem(500, "Internal error", "the node failed to read this", "look at the node's log");
+    }
+
+    static Problem notYet() {
+        return new Problem(503, "Not ready", "the node is still recovering its log", "try again in a moment");
+    }
+
+    /// `file` has the token.
+    static Problem wantsToken(Path file) {
+        return new Problem(
+                401,
+                "Token needed",
+                "this caller is not trusted as a local one, so it needs a user of the cluster, or the token in " + file,
+                "curl -u USER, or curl -u \":$(cat '" + file + "')\"; trijet finds the token by itself on the node's"
+                        + " machine, and the user in TRIJET_CREDENTIALS",
+                file.toString());
+    }
+
+    /// The caller gave a user and its secret.
+    static Problem denied(String why) {
+        return new Problem(403, "Denied", why, "trijet user and trijet acl show and change what users may do");
+    }
+
+    int status() {
+        return status;
+    }
+
+    ProblemDetails body() {
+        return new ProblemDetails("about:blank", title, status, String.valueOf(getMessage()), hint, tokenFile);
+    }
+}

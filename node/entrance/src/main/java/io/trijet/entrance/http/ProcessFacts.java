@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.config.ServerConfig;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// Facts about this process that do not depend on its broker. `addresses` are those that were bound, or that
+/// clients are told: broker, namesrv, member, http.
+public record ProcessFacts(
+        ServerConfig config, long pid, String version, Instant startedAt, Map<String, String> addresses) {
+    private static final String UNPACKAGED = "dev";
+
+    public ProcessFacts {
+        addresses = new LinkedHashMap<>(addresses);
+    }
+
+    /// The build's version, from the jar.
+    public static String buildVersion() {
+        var version = ProcessFacts.class.getPackage().getImplementationVersion();
+        return version == null ? UNPACKAGED : version;
+    }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.DeletionPreview;
+import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.name.SettingScope;
+import io.trijet.shard.retention.ComparedSetting;
+import io.trijet.shard.retention.RetentionAgreement;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Works out what a change of settings would delete, and changes nothing. For virtual threads only.
+final class SettingsPreview {
+    private SettingsPreview() {}
+
+    static DeletionPreview of(NodeQueries queries, String scopeText, SettingsChange change) {
+        var node = queries.known();
+        var scope = SettingScope.parse(scopeText)
+                .orElseThrow(() -> Problem.wrongParameter(
+                        "there is no scope '" + scopeText + "'", "a scope is written " + SettingScope.FORMS));
+        var retention = node.retention();
+        var after = Problem.checked("GET /v1/config lists the keys", () -> retention.after(scope, change));
+        var shortened = shortened(retention.agreement(), after);
+        var shards = node.config().shards();
+        var counts = new ArrayList<DeletionPreview.Count>();
+        for (var shard : shards) {
+            if (shortened.isEmpty() || !node.keptElsewhere(shard).isEmpty()) continue;
+            retention
+                    .forecasts()
+                    .of(shard)
+                    .flatMap(forecast -> queries.deletedBy(forecast, after))
+                    .ifPresent(messages -> counts.add(new DeletionPreview.Count(shard, messages)));
+        }
+        return new DeletionPreview(shortened, shards, counts);
+    }
+
+    private static List<DeletionPreview.Shortened> shortened(RetentionAgreement before, RetentionAgreement after) {
+        var shortened = new ArrayList<DeletionPreview.Shortened>();
+        for (var setting : ComparedSetting.values()) {
+            long from = before.largest(setting);
+            long to = after.largest(setting);
+            if (!setting.isLargestUsed() || to >= from) continue;
+            var fromText = from == RetentionAgreement.UNLIMITED ? "unlimited" : setting.format(from);
+            shortened.add(new DeletionPreview.Shortened(setting.key(), fromText, setting.format(to)));
+        }
+        return shortened;
+    }
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.http.AccessToken;
+import io.trijet.runtime.NewFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A file in the data directory with the access token of the control API. Only the
+/// node's user can read it, and whoever can is trusted. Created once.
+record TokenFile(Path path, AccessToken token) {
+    /// `ApiAccess` of our programs reads the file of this name.
+    static final String NAME = "http-token";
+
+    private static final Logger LOG = LoggerFactory.getLogger(TokenFile.class);
+    private static final Pattern TOKEN = Pattern.compile("[0-9a-f]{64}");
+    private static final int BYTES = 32;
+
+    static Path of(Path data) {
+        return data.toAbsolutePath().resolve(NAME);
+    }
+
+    /// If it can neither be read nor written there is no valid token, and the node serves its clients all the
+    /// same.
+    static TokenFile in(Path data) {
+        var path = of(data);
+        var drawn = new byte[BYTES];
+        new SecureRandom().nextBytes(drawn);
+        var text = HexFormat.of().formatHex(drawn);
+        try {
+            var found = Files.exists(path) ? Files.readString(path).strip() : "";
+            if (TOKEN.matcher(found).matches()) return new TokenFile(path, new AccessToken(found));
+            write(data, text);
+        } catch (IOException e) {
+            LOG.error(
+                    "no access token, all changes over HTTP from other machines are refused file={} reason=\"{}\"",
+                    path,
+                    e.toString());
+        }
+        return new TokenFile(path, new AccessToken(text));
+    }
+
+    /// Atomic.
+    private static void write(Path data, String text) throws IOException {
+        var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        var fresh = of(data).resolveSibling(NAME + ".new");
+        Files.deleteIfExists(fresh);
+        Files.createFile(fresh, owner);
+        NewFiles.in(data).give(fresh);
+        Files.writeString(fresh, text + "\n");
+        Files.move(fresh, of(data), StandardCopyOption.ATOMIC_MOVE);
+    }
+}

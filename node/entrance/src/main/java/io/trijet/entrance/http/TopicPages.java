@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.ConsolePages.TopicConsumer;
+import io.trijet.api.answer.ConsolePages.TopicList;
+import io.trijet.api.answer.ConsolePages.TopicPage;
+import io.trijet.api.answer.ConsolePages.TopicQueue;
+import io.trijet.api.answer.NodeRows.TopicRow;
+import io.trijet.broker.view.NodeView;
+import io.trijet.broker.view.NodeView.ShardView;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.name.Names;
+import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.index.QueueRange;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+
+/// Topics for people: a list to search in, and one topic with its queues and consumer groups. Pure.
+final class TopicPages {
+    private TopicPages() {}
+
+    /// Kinds of topics that a list also has: those of retries, dead letters and the broker itself,
+    /// and those that keep no message.
+    record Kinds(boolean internal, boolean empty) {}
+
+    static TopicList list(NodeView view, ListPart part, Kinds kinds) {
+        var volumes = new Volumes(view);
+        var found = view.topics().stream()
+                .filter(topic -> topic.name().contains(part.search()))
+                .filter(topic -> kinds.internal() || !isInternal(topic.name()))
+                .filter(topic -> kinds.empty() || volumes.of(topic.name()).messages() > 0)
+                .toList();
+        var orders = new TreeMap<String, Comparator<TopicConfig>>(Map.of(
+                "topic", Comparator.comparing(TopicConfig::name),
+                "messages",
+                        Comparator.comparingLong(
+                                topic -> volumes.of(topic.name()).messages()),
+                "bytes",
+                        Comparator.comparingLong(
+                                topic -> volumes.of(topic.name()).bytes().orElse(0L)),
+                "writeQueues", Comparator.comparingInt(TopicConfig::writeQueues)));
+        return new TopicList(
+                found.size(),
+                part.page(part.sorted(found, orders)).stream()
+                        .map(topic -> row(topic, volumes.of(topic.name())))
+                        .toList());
+    }
+
+    /// What each topic keeps, found out once however often topics are compared.
+    private record Volumes(NodeView view, Map<String, TopicVolume> known) {
+        Volumes(NodeView view) {
+            this(view, new HashMap<>());
+        }
+
+        TopicVolume of(String topic) {
+            return known.computeIfAbsent(topic, name -> TopicVolume.of(view, name));
+        }
+    }
+
+    private static boolean isInternal(String topic) {
+        return Names.isSystemTopic(topic) || Names.groupOf(topic).isPresent();
+    }
+
+    /// `rangesOf` tells what the topic's queues have in a shard, if that is known.
+    static TopicPage one(
+            NodeView view,
+            String name,
+            BiFunction<ShardView, String, Optional<SortedMap<QueueKey, QueueRange>>> rangesOf) {
+        var topic = view.topics().stream()
+                .filter(known -> known.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Problem(
+                        404, "No such topic", "there is no topic '" + name + "'", "GET /v1/console/topics lists them"));
+        var queues = new ArrayList<TopicQueue>();
+        var volume = TopicVolume.NOTHING;
+        for (var shard : view.shards()) {
+            var ranges = rangesOf.apply(shard, name).orElse(Collections.emptySortedMap());
+            for (var entry : ranges.entrySet()) {
+                var range = entry.getValue();
+                queues.add(
+                        new TopicQueue(shard.name(), entry.getKey().queueId(), range.minOffset(), range.maxOffset()));
+                volume = volume.plus(TopicVolume.of(shard, name, range.maxOffset() - range.minOffset()));
+            }
+        }
+        return new TopicPage(row(topic, volume), topic.attributes(), queues, consumers(view, name));
+    }
+
+    static TopicRow row(TopicConfig topic, TopicVolume volume) {
+        return new TopicRow(
+                topic.name(),
+                topic.readQueues(),
+                topic.writeQueues(),
+                topic.permission(),
+                volume.messages(),
+                volume.bytes());
+    }
+
+    /// How many messages of the topic are kept.
+    static long messages(NodeView view, String topic) {
+        return view.shards().stream()
+                .flatMap(shard -> ranges(shard, topic).values().stream())
+                .mapToLong(range -> range.maxOffset() - range.minOffset())
+                .sum();
+    }
+
+    /// The topic's queues that ever had a message.
+    static SortedMap<QueueKey, QueueRange> ranges(ShardView shard, String topic) {
+        return shard.ranges().subMap(new QueueKey(topic, 0), new QueueKey(topic, Integer.MAX_VALUE));
+    }
+
+    /// Who has consumed the topic, and how much is left to read.
+    private static List<TopicConsumer> consumers(NodeView view, String topic) {
+        var lags = new TreeMap<String, Long>();
+        for (var shard : view.shards())
+            shard.forEachLag(lag -> {
+                if (lag.queue().topic().equals(topic)) lags.merge(lag.group(), lag.messages(), Long::sum);
+            });
+        return lags.entrySet().stream()
+                .map(lag -> new TopicConsumer(lag.getKey(), lag.getValue()))
+                .toList();
+    }
+}

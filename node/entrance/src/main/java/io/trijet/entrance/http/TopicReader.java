@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.broker.log.QueuePage;
+import io.trijet.broker.log.QueuePage.Start;
+import io.trijet.entrance.http.MessageRow.Position;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.storage.index.QueueKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Lists the messages of a topic over all its queues in the order of time, a page at a time: as this node has them,
+/// also without a leader, and as the leader has them where only other nodes keep them.
+final class TopicReader {
+    static final int PAGE = 20;
+    private static final int MAX_TEXT = 2048;
+
+    private final NodeQueries node;
+    private final ClusterQueries cluster;
+
+    TopicReader(NodeQueries node, ClusterQueries cluster) {
+        this.node = node;
+        this.cluster = cluster;
+    }
+
+    /// One page of messages. `next` is where the next page begins, if there is one.
+    record Page(List<MessageRow> rows, Optional<Position> next) {}
+
+    /// What was stored at this time or later, the oldest first.
+    Page since(String topic, long millis) {
+        return after(topic, new Position(millis, -1, -1, -1));
+    }
+
+    Page after(String topic, Position last) {
+        return read(topic, last, false);
+    }
+
+    /// The newest first.
+    Page newest(String topic) {
+        return before(topic, new Position(Long.MAX_VALUE - 1, Integer.MAX_VALUE, 0, 0));
+    }
+
+    Page before(String topic, Position last) {
+        return read(topic, last, true);
+    }
+
+    private Page read(String topic, Position last, boolean isBackwards) {
+        Comparator<MessageRow> order = isBackwards ? Comparator.reverseOrder() : Comparator.naturalOrder();
+        var shards = node.requiredView().shards();
+        var rows = new ArrayList<MessageRow>();
+        boolean isMore = false;
+        for (int number = 0; number < shards.size(); number++) {
+            var shard = shards.get(number).name();
+            var queues = cluster.queues(shards.get(number), topic).orElseThrow(() -> ClusterQueries.unanswered(shard));
+            for (var queue : queues.keySet()) {
+                rows.addAll(rows(shard, number, queue, last, isBackwards));
+                rows.sort(order);
+                if (rows.size() <= PAGE) continue;
+                isMore = true;
+                rows.subList(PAGE, rows.size()).clear();
+            }
+        }
+        return new Page(List.copyOf(rows), isMore ? Optional.of(rows.getLast().position()) : Optional.empty());
+    }
+
+    /// One more than a page has, if there are so many: that tells whether there is another page.
+    private List<MessageRow> rows(String shard, int number, QueueKey queue, Position last, boolean isBackwards) {
+        var found = new ArrayList<MessageRow>();
+        var start = start(number, queue.queueId(), last, isBackwards);
+        while (found.size() <= PAGE) {
+            int count = PAGE + 1 - found.size();
+            var page = cluster.page(shard, new QueuePage.Wanted(queue, start, isBackwards, count));
+            for (var bytes : page.messages())
+                found.add(MessageRow.of(MessageCodec.decode(bytes, 0), number, shard, MAX_TEXT));
+            if (page.isAtEnd()) break;
+            start = new Start.Offset(page.next());
+        }
+        return found;
+    }
+
+    /// Where a queue goes on after a message that may be of another queue: of those that were stored in the same
+    /// millisecond, the queues before that of `last` are through.
+    private static Start start(int shard, int queueId, Position last, boolean isBackwards) {
+        int side = last.side(shard, queueId);
+        if (side == 0) return new Start.Offset(isBackwards ? last.queueOffset() : last.queueOffset() + 1);
+        return new Start.Time(side < 0 ? last.millis() + 1 : last.millis());
+    }
+}

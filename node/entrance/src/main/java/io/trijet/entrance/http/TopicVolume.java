@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.broker.view.NodeView;
+import io.trijet.broker.view.NodeView.ShardView;
+import java.util.Optional;
+
+/// How many messages of a topic are kept, and about how large they are: empty until that is known. Pure.
+record TopicVolume(long messages, Optional<Long> bytes) {
+    static final TopicVolume NOTHING = new TopicVolume(0, Optional.of(0L));
+
+    static TopicVolume of(NodeView view, String topic) {
+        var sum = NOTHING;
+        for (var shard : view.shards())
+            for (var range : TopicPages.ranges(shard, topic).values())
+                sum = sum.plus(of(shard, topic, range.maxOffset() - range.minOffset()));
+        return sum;
+    }
+
+    /// So many messages, with the topic's average size in this broker name.
+    static TopicVolume of(ShardView shard, String topic, long messages) {
+        if (messages == 0) return NOTHING;
+        var average = Optional.ofNullable(shard.messageBytes().get().get(topic));
+        return new TopicVolume(messages, average.map(size -> messages * size));
+    }
+
+    TopicVolume plus(TopicVolume other) {
+        return new TopicVolume(messages + other.messages, bytes.flatMap(one -> other.bytes.map(two -> one + two)));
+    }
+}

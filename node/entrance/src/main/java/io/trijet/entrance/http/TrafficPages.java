@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.ConsolePages.TrafficList;
+import io.trijet.api.answer.ConsolePages.TrafficRow;
+import io.trijet.broker.view.NodeView;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.DayTraffic;
+import io.trijet.protocol.body.DayTraffic.Row;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/// Traffic of the last day by topic, sender or consumer group: what all members counted, whichever led meanwhile.
+final class TrafficPages {
+    private static final Map<String, Function<DayTraffic, List<Row>>> KINDS = new TreeMap<>(
+            Map.of("topic", DayTraffic::topics, "sender", DayTraffic::senders, "consumer", DayTraffic::consumers));
+
+    private record Question(String member, ClusterQueries.Pending<DayTraffic> answer) {}
+
+    private TrafficPages() {}
+
+    /// Unless asked otherwise, those with the most bytes first.
+    static TrafficList list(ClusterQueries cluster, NodeView view, String by, ListPart part) {
+        var kind = KINDS.get(by);
+        if (kind == null)
+            throw Problem.wrongParameter(
+                    "there is no traffic by '" + by + "'", "by is " + String.join(", ", KINDS.keySet()));
+        var missing = new TreeSet<String>();
+        var sums = new HashMap<String, Row>();
+        for (var question : ask(cluster, view)) {
+            var told = question.answer.await();
+            if (told.isEmpty()) missing.add(question.member);
+            else for (var row : kind.apply(told.get())) sums.merge(row.name(), row, Row::plus);
+        }
+        var found = sums.values().stream()
+                .filter(row -> row.name().contains(part.search()))
+                .sorted(Comparator.comparingLong(Row::bytes).reversed().thenComparing(Row::name))
+                .toList();
+        var orders = new TreeMap<String, Comparator<Row>>(Map.of(
+                "name", Comparator.comparing(Row::name),
+                "messages", Comparator.comparingLong(Row::messages),
+                "bytes", Comparator.comparingLong(Row::bytes)));
+        return new TrafficList(
+                found.size(),
+                part.page(part.sorted(found, orders)).stream()
+                        .map(row -> new TrafficRow(row.name(), row.messages(), row.bytes()))
+                        .toList(),
+                List.copyOf(missing));
+    }
+
+    /// All at once.
+    private static List<Question> ask(ClusterQueries cluster, NodeView view) {
+        var questions = new ArrayList<Question>();
+        for (var shard : view.shards())
+            for (var member : shard.replication().replicas())
+                if (!member.role().equals("none"))
+                    questions.add(new Question(
+                            member.node().name(),
+                            cluster.askMember(
+                                    member.node(), shard.name(), RequestCode.GET_DAY_TRAFFIC, DayTraffic::fromJson)));
+        return questions;
+    }
+}

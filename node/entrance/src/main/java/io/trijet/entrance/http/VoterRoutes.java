@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static io.trijet.entrance.http.HttpAnswers.send;
+
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.ClusterVoters;
+import io.trijet.broker.member.NodeListRule;
+import io.trijet.config.Keys;
+import io.trijet.config.ServerConfig;
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.MemberHealth;
+import io.trijet.replication.ReplicationView.ReplicaView;
+import io.trijet.shard.config.NodeList;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/// Which nodes the cluster has and which vote (`raft`), and the wish to change that.
+final class VoterRoutes {
+    private static final Logger LOG = LoggerFactory.getLogger(VoterRoutes.class);
+
+    private final NodeQueries queries;
+    private final HttpAccess access;
+    private final Supplier<ServerConfig> config;
+
+    VoterRoutes(NodeQueries queries, HttpAccess access, Supplier<ServerConfig> config) {
+        this.queries = queries;
+        this.access = access;
+        this.config = config;
+    }
+
+    void routes(HttpRouting.Builder routing) {
+        ControlApi.get(routing, "/v1/voters", (_, response) -> send(response, voters()));
+        routing.post("/v1/voters", this::change);
+    }
+
+    private ClusterVoters voters() {
+        var list = queries.known().nodeList();
+        var groups = new ArrayList<ClusterVoters.Group>();
+        for (var shard : queries.requiredView().shards()) {
+            var voters = shard.replication().voters();
+            var wanted = list.isAsFormed() ? voters.now() : list.votersOf(groups.size());
+            groups.add(new ClusterVoters.Group(shard.name(), names(wanted), names(voters.now()), names(voters.next())));
+        }
+        boolean isAsFormed = list.isAsFormed() && !groups.isEmpty();
+        return new ClusterVoters(
+                isAsFormed ? groups.getFirst().wanted() : names(list.with(NodeList.Role.VOTER)),
+                names(queries.members()),
+                list.placement().copies(),
+                list.present().stream()
+                        .filter(node -> !node.rack().isEmpty())
+                        .map(node -> new ClusterVoters.Place(node.node().name(), node.rack()))
+                        .toList(),
+                groups,
+                lackOfRoom(groups));
+    }
+
+    /// Of the nodes that are still copying.
+    private List<String> lackOfRoom(List<ClusterVoters.Group> groups) {
+        return groups.stream()
+                .flatMap(group ->
+                        group.wanted().stream().filter(node -> !group.voters().contains(node)))
+                .distinct()
+                .flatMap(node -> queries.known().disks().lackOfRoom(new NodeId(node)).stream())
+                .toList();
+    }
+
+    private static List<String> names(Collection<NodeId> nodes) {
+        return nodes.stream().map(NodeId::name).sorted().toList();
+    }
+
+    /// A wish that holds already changes nothing, so it may be sent again.
+    private void change(ServerRequest request, ServerResponse response) {
+        var body = ControlChanges.body(access, request);
+        ControlChanges.requireKnown(body, "nodes", "coming", "leaving", "left", "copies", "racks", "dryRun");
+        var before = listed();
+        var left = nodes(body.path("left"));
+        var voters = body.has("nodes") || left.isEmpty() ? nodes(body.path("nodes")) : without(left, before);
+        if (voters.isEmpty())
+            throw Problem.wrongParameter(
+                    "field 'nodes' is missing", "send for example {\"nodes\":[\"n0\",\"n1\",\"n2\"]}");
+        nodes().refusal().ifPresent(why -> {
+            throw new Problem(
+                    409,
+                    "Nodes not changed",
+                    why,
+                    "set voter-changes = true in this node's configuration and restart it, or ask another node");
+        });
+        var coming = coming(body.path("coming").asString(""), before);
+        requireKnown(voters, before, coming.keySet());
+        int copies = body.path("copies").asInt(before.placement().copies());
+        var next = before.after(voters, coming, left)
+                .withLeaving(nodes(body.path("leaving")))
+                .withRacks(racks(body.path("racks"), before))
+                .withCopies(copies, queries.known().config().added().count(before));
+        boolean isNew =
+                !next.nodes().equals(before.nodes()) || !next.placement().equals(before.placement());
+        if (isNew) {
+            refuse(NodeListRule.needsDown(before, next, queries.known().config().shards(), down()));
+            if (body.path("dryRun").asBoolean(false)) refuse(queries.judgeNodes(next));
+            else change(next, request);
+        }
+        send(response, voters());
+    }
+
+    /// Every node has a replica of the first shard.
+    private Set<NodeId> down() {
+        return queries.requiredView().shards().stream()
+                .limit(1)
+                .flatMap(first -> first.replication().replicas().stream())
+                .filter(replica -> replica.state() == MemberHealth.State.DOWN)
+                .map(ReplicaView::node)
+                .collect(Collectors.toSet());
+    }
+
+    /// All others stay as they are, also those that have joined just now.
+    private static Set<NodeId> without(Set<NodeId> left, NodeList before) {
+        var voters = before.with(NodeList.Role.VOTER);
+        voters.removeAll(left);
+        return voters;
+    }
+
+    private void change(NodeList next, ServerRequest request) {
+        LOG.info(
+                "nodes=\"{}\" asked for remote={}:{}",
+                next,
+                request.remotePeer().host(),
+                request.remotePeer().port());
+        refuse(queries.changeNodes(next));
+    }
+
+    private static void refuse(Optional<String> refusal) {
+        refusal.ifPresent(why -> {
+            throw new Problem(409, "Nodes not changed", why, "GET /v1/voters shows who votes");
+        });
+    }
+
+    /// The list that the next one follows.
+    NodeList listed() {
+        return nodes().nodes();
+    }
+
+    private ListedNodes nodes() {
+        return new ListedNodes(config.get(), queries.known());
+    }
+
+    /// Written as in `members`. Those that are there already keep their address.
+    private SortedMap<NodeId, Address> coming(String text, NodeList before) {
+        var coming = new TreeMap<NodeId, Address>();
+        try {
+            coming.putAll(Keys.MEMBERS.read(text));
+            coming.forEach(config.get().memberAddresses()::check);
+        } catch (IllegalArgumentException e) {
+            throw Problem.wrongParameter(
+                    "field 'coming' is wrong: " + e.getMessage(), "send for example \"coming\":\"n3@10.0.0.4:10912\"");
+        }
+        for (var listed : before.present()) coming.remove(listed.node());
+        return coming;
+    }
+
+    private static void requireKnown(Set<NodeId> voters, NodeList before, Set<NodeId> coming) {
+        var unknown = new TreeSet<>(voters);
+        for (var listed : before.present()) unknown.remove(listed.node());
+        unknown.removeAll(coming);
+        if (!unknown.isEmpty())
+            throw new Problem(
+                    409,
+                    "Nodes not changed",
+                    "there is no node " + names(unknown),
+                    "name the address where the other members reach it, in 'coming'");
+    }
+
+    private static Map<NodeId, String> racks(JsonNode named, NodeList nodes) {
+        var racks = new TreeMap<NodeId, String>();
+        for (var each : named.properties()) {
+            var rack = each.getValue().asString("");
+            NodeList.Listed.faultOfRack(rack).ifPresent(fault -> {
+                throw Problem.wrongParameter("field 'racks' is wrong: " + fault, "send for example {\"n0\":\"eu-1a\"}");
+            });
+            racks.put(new NodeId(each.getKey()), rack);
+        }
+        requireKnown(racks.keySet(), nodes, Set.of());
+        return racks;
+    }
+
+    private static SortedSet<NodeId> nodes(JsonNode names) {
+        var nodes = new TreeSet<NodeId>();
+        for (var name : names) nodes.add(new NodeId(name.asString("")));
+        return nodes;
+    }
+}

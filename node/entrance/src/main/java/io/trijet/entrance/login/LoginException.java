@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.login;
+
+/// Says why somebody is not logged in.
+public final class LoginException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    LoginException(String message) {
+        super(message);
+    }
+
+    LoginException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

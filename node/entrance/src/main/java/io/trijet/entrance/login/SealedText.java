@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.login;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Optional;
+import javax.crypto.Mac;
+import javax.crypto.SecretKey;
+
+/// Texts that a browser keeps and cannot change: with a time until which they hold, and a keyed hash (HMAC) over
+/// both and over what they are for.
+///
+/// Written `TEXT.SECONDS.HASH`, text and hash in base64 for URLs.
+record SealedText(String purpose, SecretKey key) {
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
+    private static final int PARTS = 3;
+
+    String seal(String text, Instant until) {
+        var sealed = ENCODER.encodeToString(text.getBytes(StandardCharsets.UTF_8)) + "." + until.getEpochSecond();
+        return sealed + "." + ENCODER.encodeToString(hash(sealed));
+    }
+
+    /// Empty if it was not sealed with this key for this purpose, or no longer holds.
+    Optional<String> open(String sealed, Instant now) {
+        var parts = sealed.split("\\.", -1);
+        if (parts.length != PARTS) return Optional.empty();
+        try {
+            boolean isOwn = MessageDigest.isEqual(
+                    hash(parts[0] + "." + parts[1]), Base64.getUrlDecoder().decode(parts[2]));
+            if (!isOwn || now.getEpochSecond() >= Long.parseLong(parts[1])) return Optional.empty();
+            return Optional.of(new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private byte[] hash(String text) {
+        try {
+            var mac = Mac.getInstance(ALGORITHM);
+            mac.init(key);
+            mac.update((purpose + "\n").getBytes(StandardCharsets.UTF_8));
+            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+        }
+    }
+}

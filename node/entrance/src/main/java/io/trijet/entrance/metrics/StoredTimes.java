@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.metrics;
+
+import io.trijet.storage.index.QueueKey;
+import java.util.List;
+import java.util.Map;
+
+/// Tells when messages were stored, in milliseconds of the wall clock, by reading them.
+@FunctionalInterface
+public interface StoredTimes {
+    /// The first message of a queue of the group from this offset on.
+    record Place(String shard, QueueKey queue, long offset) {}
+
+    /// Leaves out what cannot be read soon.
+    Map<Place, Long> of(List<Place> places);
+}

@@ -1,0 +1,282 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.metrics;
+
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.trijet.broker.view.NodeView;
+import io.trijet.broker.view.NodeView.ClientView;
+import io.trijet.broker.view.NodeView.ShardView;
+import io.trijet.broker.view.Refusal;
+import io.trijet.entrance.metrics.StoredTimes.Place;
+import io.trijet.environment.Metric;
+import io.trijet.replication.Leadership;
+import io.trijet.replication.ReplicationMetric;
+import io.trijet.replication.ReplicationView;
+import io.trijet.replication.ReplicationView.ReplicaView;
+import io.trijet.storage.StorageMetric;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Metrics that a scrape reads from the node's view: positions, lag, roles, and some of RocketMQ's exported
+/// metrics under their own names if they mean the same. Not shared between scrapes.
+public final class ViewMetrics {
+    /// Those of a meter that are replaced: they would be wrong on a node with several groups, or after one has led.
+    static final Set<String> REPLACED = Stream.of(
+                    StorageMetric.DAMAGED_RANGES,
+                    ReplicationMetric.SAFE_END,
+                    ReplicationMetric.TERM,
+                    ReplicationMetric.UNSAFE_BYTES,
+                    ReplicationMetric.FURTHEST_LAG_BYTES,
+                    ReplicationMetric.IN_SYNC_REPLICAS)
+            .map(Meters::name)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private static final int READ_WRITE = 6;
+    private static final int READ_ONLY = 4;
+
+    private final Map<String, GaugeSnapshot.Builder> gauges = new LinkedHashMap<>();
+    private final NodeView view;
+    private final LagAges ages;
+
+    private ViewMetrics(NodeView view, LagAges ages) {
+        this.view = view;
+        this.ages = ages;
+    }
+
+    static List<MetricSnapshot> of(NodeView view, LagAges ages, StoredTimes times) {
+        ages.note(view.shards().stream().collect(Collectors.toMap(ShardView::name, ShardView::ranges)));
+        ages.read(waiting(view), times);
+        var metrics = new ViewMetrics(view, ages);
+        metrics.node();
+        for (var shard : view.shards()) {
+            metrics.log(shard);
+            metrics.replicas(shard.replication());
+            metrics.refusals(shard);
+        }
+        metrics.sums();
+        metrics.leaderSums();
+        metrics.rocketMq();
+        var snapshots = new ArrayList<MetricSnapshot>();
+        metrics.gauges.values().forEach(gauge -> snapshots.add(gauge.build()));
+        return snapshots;
+    }
+
+    /// The next message of each consumer group that has something to read.
+    private static List<Place> waiting(NodeView view) {
+        var places = new ArrayList<Place>();
+        for (var shard : view.shards())
+            shard.forEachLag(lag -> {
+                if (lag.messages() > 0) places.add(new Place(shard.name(), lag.queue(), lag.oldestOffset()));
+            });
+        return places;
+    }
+
+    private void node() {
+        gauge("trijet_serving", "1 once the node serves its clients.", view.serving() ? 1 : 0, Labels.EMPTY);
+        gauge(
+                "trijet_doors_open",
+                "0 while clients are refused: no majority, or the node's own disk does not keep up.",
+                view.shutBecause().isEmpty() ? 1 : 0,
+                Labels.EMPTY);
+        gauge("trijet_disk_used_ratio", "Share of the data's disk that is full.", view.diskUsed(), Labels.EMPTY);
+        gauge("trijet_clients", "Registered clients.", view.clients().size(), Labels.EMPTY);
+    }
+
+    private void log(ShardView shard) {
+        var log = shard.replication();
+        var labels = Labels.of("group", shard.name());
+        gauge("trijet_log_start_bytes", "First position of the log.", log.start(), labels);
+        gauge("trijet_log_end_bytes", "End of the written log.", log.end(), labels);
+        gauge("trijet_log_persisted_end_bytes", "End of the durable log.", log.persistedEnd(), labels);
+        gauge(
+                "trijet_log_safe_end_bytes",
+                "End of the committed log (safe end, high watermark).",
+                log.safeEnd(),
+                labels);
+        gauge("trijet_log_indexed_end_bytes", "End of the log that consumers can read.", shard.indexedEnd(), labels);
+        gauge("trijet_term", "The term this node is in.", log.leadership().term(), labels);
+        boolean leads = log.leadership() instanceof Leadership.Leading;
+        gauge("trijet_node_role", "1 for the role this node has.", leads ? 1 : 0, labels.add("role", "leader"));
+        gauge("trijet_node_role", "1 for the role this node has.", leads ? 0 : 1, labels.add("role", "follower"));
+    }
+
+    /// Only the leader knows the other replicas' progress; other nodes report themselves.
+    private void replicas(ReplicationView view) {
+        boolean leads = view.leadership() instanceof Leadership.Leading;
+        var shardLabels = Labels.of("group", view.shard());
+        long inSync = 0;
+        for (var replica : view.replicas()) {
+            var labels = shardLabels.add("peer", replica.node().name());
+            boolean isOther = !replica.node().equals(view.self());
+            gauge(
+                    "trijet_replica_silent_seconds",
+                    "Time since its last heartbeat.",
+                    replica.silentMillis() / 1e3,
+                    labels);
+            if (isOther && !leads) continue;
+            if (isOther && replica.inSync()) inSync++;
+            gauge("trijet_replication_lag_bytes", "Bytes that the replica is behind.", replica.lagBytes(), labels);
+            gauge(
+                    "trijet_replica_in_sync",
+                    "1 if it is connected and has caught up.",
+                    replica.inSync() ? 1 : 0,
+                    labels);
+        }
+        if (leads)
+            gauge(
+                    "trijet_in_sync_replicas",
+                    "Other replicas that are in sync, reported by the leader.",
+                    inSync,
+                    shardLabels);
+    }
+
+    private void refusals(ShardView shard) {
+        for (var kind : Refusal.Kind.values()) {
+            boolean isRefused = shard.refusals().stream().anyMatch(refusal -> refusal.kind() == kind);
+            gauge(
+                    "trijet_refuses",
+                    "1 while this node refuses all sends, some sends or some pulls of a group: see /health/ready.",
+                    isRefused ? 1 : 0,
+                    Labels.of("group", shard.name(), "what", kind.word()));
+        }
+    }
+
+    /// Gauges of the node as a whole, to which each broker name has a part.
+    private void sums() {
+        long damaged = 0;
+        long safeEnds = 0;
+        long term = 0;
+        for (var shard : view.shards()) {
+            damaged += shard.damage().size();
+            safeEnds += shard.replication().safeEnd();
+            term = Math.max(term, shard.replication().leadership().term());
+        }
+        gauge(StorageMetric.DAMAGED_RANGES, damaged);
+        gauge(ReplicationMetric.SAFE_END, safeEnds);
+        gauge(ReplicationMetric.TERM, term);
+    }
+
+    /// The same of the broker names that this node leads. In a meter, one that stops leading would leave its last
+    /// value behind.
+    private void leaderSums() {
+        long unsafe = 0;
+        long furthestLag = 0;
+        long inSync = Long.MAX_VALUE;
+        for (var shard : view.shards()) {
+            var log = shard.replication();
+            if (!(log.leadership() instanceof Leadership.Leading)) continue;
+            var others = log.replicas().stream()
+                    .filter(replica -> !replica.node().equals(log.self()))
+                    .toList();
+            unsafe += log.end() - log.safeEnd();
+            for (var other : others) furthestLag = Math.max(furthestLag, other.lagBytes());
+            inSync =
+                    Math.min(inSync, others.stream().filter(ReplicaView::inSync).count());
+        }
+        if (inSync == Long.MAX_VALUE) return;
+        gauge(ReplicationMetric.UNSAFE_BYTES, unsafe);
+        gauge(ReplicationMetric.FURTHEST_LAG_BYTES, furthestLag);
+        gauge(ReplicationMetric.IN_SYNC_REPLICAS, inSync);
+    }
+
+    private void gauge(Metric metric, long value) {
+        gauge(Meters.name(metric), metric.meaning(), value, Labels.EMPTY);
+    }
+
+    /// RocketMQ counts per node, so the values of several groups are added up.
+    private void rocketMq() {
+        boolean leads = false;
+        double toFlush = 0;
+        double toDispatch = 0;
+        double size = 0;
+        var lags = new TreeMap<QueueReaders, Backlog>();
+        for (var shard : view.shards()) {
+            var replication = shard.replication();
+            boolean takesSends = shard.refusals().stream().noneMatch(refusal -> refusal.kind() == Refusal.Kind.SENDS);
+            leads |= takesSends && replication.leadership() instanceof Leadership.Leading;
+            toFlush += replication.end() - replication.persistedEnd();
+            toDispatch += Math.max(0, replication.safeEnd() - shard.indexedEnd());
+            size += replication.end() - replication.start();
+            addLags(shard, lags);
+        }
+        var labels = RocketMqCounters.labels(view);
+        gauge("rocketmq_broker_permission", "6 read and write, 4 read.", leads ? READ_WRITE : READ_ONLY, labels);
+        long producers = count(client -> !client.producerGroups().isEmpty());
+        gauge("rocketmq_producer_connections", "Clients that send, registered here.", producers, labels);
+        long consumers = count(client -> !client.consumerGroups().isEmpty());
+        gauge("rocketmq_consumer_connections", "Clients that receive, registered here.", consumers, labels);
+        gauge("rocketmq_topic_number", "Topics.", view.topics().size(), labels);
+        gauge(
+                "rocketmq_consumer_group_number",
+                "Consumer groups.",
+                view.subscriptionGroups().size(),
+                labels);
+        gauge("rocketmq_storage_flush_behind_bytes", "Written and not yet durable.", toFlush, labels);
+        gauge("rocketmq_storage_dispatch_behind_bytes", "Committed and not yet served.", toDispatch, labels);
+        gauge("rocketmq_storage_size_bytes", "Size of the log.", size, labels);
+        lags.forEach((readers, backlog) ->
+                backlog(backlog, labels.add("consumer_group", readers.group).add("topic", readers.topic)));
+    }
+
+    private long count(Predicate<ClientView> wanted) {
+        return view.clients().stream().filter(wanted).count();
+    }
+
+    private void backlog(Backlog backlog, Labels labels) {
+        gauge("rocketmq_consumer_lag_messages", "Messages not yet consumed.", backlog.messages, labels);
+        if (backlog.inFlight > 0)
+            gauge(
+                    "rocketmq_consumer_inflight_messages",
+                    "Messages that were popped and are not acknowledged yet; absent while there are none.",
+                    backlog.inFlight,
+                    labels);
+        gauge(
+                "rocketmq_consumer_lag_latency",
+                "Milliseconds that the oldest message not yet consumed has waited, exact to the interval between two scrapes.",
+                backlog.ageSeconds * 1e3,
+                labels);
+    }
+
+    /// Messages of a topic that a consumer group has yet to read, and how long the oldest has waited.
+    private record Backlog(long messages, long inFlight, double ageSeconds) {
+        Backlog with(Backlog other) {
+            return new Backlog(
+                    messages + other.messages, inFlight + other.inFlight, Math.max(ageSeconds, other.ageSeconds));
+        }
+    }
+
+    private record QueueReaders(String group, String topic) implements Comparable<QueueReaders> {
+        @Override
+        public int compareTo(QueueReaders other) {
+            int byGroup = group.compareTo(other.group);
+            return byGroup != 0 ? byGroup : topic.compareTo(other.topic);
+        }
+    }
+
+    private void addLags(ShardView shard, Map<QueueReaders, Backlog> lags) {
+        shard.forEachLag(lag -> {
+            var oldest = new Place(shard.name(), lag.queue(), lag.oldestOffset());
+            var backlog = new Backlog(lag.messages(), lag.inFlight(), lag.messages() == 0 ? 0 : ages.seconds(oldest));
+            lags.merge(new QueueReaders(lag.group(), lag.queue().topic()), backlog, Backlog::with);
+        });
+    }
+
+    private void gauge(String name, String help, long value, Labels labels) {
+        gauge(name, help, (double) value, labels);
+    }
+
+    private void gauge(String name, String help, double value, Labels labels) {
+        var point = GaugeDataPointSnapshot.builder().value(value).labels(labels).build();
+        gauges.computeIfAbsent(name, _ -> GaugeSnapshot.builder().name(name).help(help))
+                .dataPoint(point);
+    }
+}

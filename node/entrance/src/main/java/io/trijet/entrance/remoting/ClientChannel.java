@@ -1,0 +1,366 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.remoting;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.trijet.config.RemotingLimits;
+import io.trijet.environment.Meter;
+import io.trijet.environment.Metric;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.FrameHead;
+import io.trijet.protocol.MalformedFrameException;
+import io.trijet.runtime.SocketWriter;
+import io.trijet.runtime.metrics.ServerMetric;
+import io.trijet.runtime.text.RefusalLog;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/// Netty handler of one client connection: splits its stream into frames and passes them on.
+///
+/// Owned by the connection's loop. Allocates nothing for a declared length: an incomplete frame holds only the
+/// received bytes. An invalid frame is refused alone if its header can be read; any other error closes the
+/// connection. Both are counted, and logged at most once per second.
+final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Client {
+    private static final int LENGTH_BYTES = 4;
+    private static final byte TLS_HANDSHAKE = 0x16;
+    /// A length above so many times the limit is taken for garbage, not for a frame.
+    private static final int MOST_TIMES_TOO_LONG = 16;
+    private static final long COMPLETE = Long.MIN_VALUE;
+
+    private final RemotingLimits limits;
+    private final FrameHandler handler;
+    private final ClientChannels clients;
+    private final NettyConnection connection;
+    private final SocketWriter outbox;
+    private final Meter meter;
+    private final RefusalLog refusals;
+    private final FrameRefusals frameRefusals;
+    /// Null until the channel is active.
+    private @Nullable ChannelHandlerContext context;
+    private boolean receivedAny;
+    private boolean closing;
+    /// The connection is closed for its unread answers: further ones are dropped.
+    private boolean isOverflowed;
+    /// Bytes of a refused frame that are still to come.
+    private long refusedBytes;
+    private long unfinishedBytes;
+    private long unfinishedSinceNanos = COMPLETE;
+    private boolean paused;
+    /// Requests are paused because too many answers wait for all clients together, and some for this one.
+    private boolean isCrowded;
+    /// Requests are queued for the loop's next pass.
+    private boolean isQueued;
+    private long notedQueuedBytes;
+    private long lastUsedNanos;
+    private long lastDrainedNanos;
+    private long sentBytes;
+
+    ClientChannel(
+            RemotingLimits limits,
+            FrameHandler handler,
+            ClientChannels clients,
+            NettyConnection connection,
+            SocketWriter outbox,
+            Counts counts) {
+        this.limits = limits;
+        this.handler = handler;
+        this.clients = clients;
+        this.connection = connection;
+        this.outbox = outbox;
+        this.meter = counts.meter();
+        this.refusals = counts.refusals();
+        this.frameRefusals = new FrameRefusals(meter, refusals);
+        this.lastUsedNanos = clients.now();
+        this.lastDrainedNanos = lastUsedNanos;
+    }
+
+    /// The metrics and logs for this connection's events.
+    record Counts(Meter meter, RefusalLog refusals) {}
+
+    @Override
+    public void channelActive(ChannelHandlerContext ctx) throws Exception {
+        context = ctx;
+        clients.opened(this);
+        connection.limitWith(this::hasRoom);
+        super.channelActive(ctx);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
+        lastUsedNanos = clients.now();
+        if (message instanceof ByteBuf bytes) meter.add(ServerMetric.CLIENT_BYTES_RECEIVED, bytes.readableBytes());
+        super.channelRead(ctx, message);
+        noteUnfinished(internalBuffer().readableBytes());
+    }
+
+    /// Netty's decoder would request more bytes whenever it produced no message, which is always the case
+    /// here; reading would then continue while it should pause.
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        discardSomeReadBytes();
+        ctx.fireChannelReadComplete();
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+        if (closing || connection.isLeaving()) {
+            in.skipBytes(in.readableBytes());
+            return;
+        }
+        if (refusedBytes > 0) {
+            skipRefused(in);
+            return;
+        }
+        if (in.readableBytes() < LENGTH_BYTES || mustRead()) return;
+        int length = in.getInt(in.readerIndex());
+        if (length <= 0 || isGarbage(in, length)) {
+            refuseLength(in, length);
+        } else if (length > limits.frameBytes() - LENGTH_BYTES) {
+            refuseTooLong(in, length);
+        } else if (in.readableBytes() - LENGTH_BYTES >= length && isItsTurn()) {
+            receivedAny = true;
+            hand(in.readSlice(LENGTH_BYTES + length));
+        }
+    }
+
+    private boolean isItsTurn() {
+        if (isQueued) return false;
+        isQueued = !clients.turns().mayGoOn(this);
+        if (isQueued) connection.reading(false);
+        return !isQueued;
+    }
+
+    @Override
+    public void goOn() {
+        isQueued = false;
+        if (closing || connection.isLeaving()) return;
+        connection.reading(!isCrowded);
+        readAgain();
+    }
+
+    /// False while too many answers wait for this client: its requests then wait too, until
+    /// `channelWritabilityChanged`.
+    private boolean mustRead() {
+        long queued = noteQueued();
+        boolean wasCrowded = isCrowded;
+        isCrowded = limits.isCrowded(queued, clients.queuedBytes());
+        if (isCrowded && !wasCrowded) meter.add(ServerMetric.CLIENT_READING_PAUSED, 1);
+        if (isCrowded != wasCrowded) connection.reading(!isCrowded && !isQueued);
+        return isCrowded || queued > limits.pauseBytes();
+    }
+
+    /// Answers to pops and forwarded requests come later, when a pause in reading no longer stops them.
+    private boolean hasRoom(long bytes) {
+        if (copiedBytes() > limits.outboundBytes()) overflow();
+        else if (!isOverflowed) clients.copying(bytes, limits.maxCopiedBytes());
+        return !isOverflowed;
+    }
+
+    /// The memory of the answers that wait for this client.
+    long copiedBytes() {
+        return isOverflowed ? 0 : outbox.copiedBytes();
+    }
+
+    void overflow() {
+        refuse(ServerMetric.CLIENT_STALLED_CLOSED, outbox.queuedBytes() + " bytes wait for it to read");
+        isOverflowed = true;
+    }
+
+    /// Bytes that wait for this client, as last reported to the loop's sum.
+    private long noteQueued() {
+        long queued = outbox.queuedBytes();
+        clients.queued(queued - notedQueuedBytes);
+        notedQueuedBytes = queued;
+        return queued;
+    }
+
+    private void hand(ByteBuf frame) {
+        meter.add(ServerMetric.CLIENT_FRAMES, 1);
+        var bytes = MemorySegment.ofBuffer(frame.nioBuffer());
+        try {
+            handler.received(bytes, connection);
+        } catch (MalformedFrameException e) {
+            var why = String.valueOf(e.getMessage());
+            if (!frameRefusals.refuse(bytes, why, connection))
+                refuse(ServerMetric.CLIENT_FRAMES_MALFORMED, "malformed frame: " + why);
+        }
+    }
+
+    /// True for a value that no RocketMQ client sends as a frame's length, usually the greeting of another
+    /// protocol.
+    private boolean isGarbage(ByteBuf in, int length) {
+        boolean isTooLong = length > limits.frameBytes() - LENGTH_BYTES;
+        boolean isGreeting = !receivedAny && in.getByte(in.readerIndex()) == TLS_HANDSHAKE;
+        return isTooLong && (isGreeting || length / MOST_TIMES_TOO_LONG >= limits.frameBytes());
+    }
+
+    /// Waits for the header, answers, and drops the rest without storing it.
+    private void refuseTooLong(ByteBuf in, int length) {
+        if (in.readableBytes() < FrameCodec.PREFIX_BYTES) return;
+        int headBytes = FrameHead.bytes(firstOf(in, FrameCodec.PREFIX_BYTES));
+        boolean isBounded = headBytes <= limits.frameBytes();
+        if (isBounded && in.readableBytes() < headBytes) return;
+        var why = "a frame of " + length + " bytes; at most " + (limits.frameBytes() - LENGTH_BYTES) + " are accepted";
+        if (isBounded && frameRefusals.refuse(firstOf(in, headBytes), why, connection)) {
+            receivedAny = true;
+            refusedBytes = (long) LENGTH_BYTES + length;
+            skipRefused(in);
+        } else {
+            refuseLength(in, length);
+        }
+    }
+
+    private static MemorySegment firstOf(ByteBuf in, int bytes) {
+        return MemorySegment.ofBuffer(in.nioBuffer(in.readerIndex(), bytes));
+    }
+
+    private void skipRefused(ByteBuf in) {
+        int skipped = (int) Math.min(refusedBytes, in.readableBytes());
+        in.skipBytes(skipped);
+        refusedBytes -= skipped;
+    }
+
+    private void refuseLength(ByteBuf in, int length) {
+        var start = in.toString(in.readerIndex(), LENGTH_BYTES, StandardCharsets.US_ASCII);
+        boolean first = !receivedAny;
+        boolean tls = first && in.getByte(in.readerIndex()) == TLS_HANDSHAKE;
+        if (tls) {
+            refuse(
+                    ServerMetric.CLIENT_TLS_REFUSED,
+                    "the client speaks TLS, this port does not: start it without tls.enable, or set tls-certificate here");
+        } else if (first && (start.equals("GET ") || start.equals("POST") || start.equals("HEAD"))) {
+            refuse(ServerMetric.CLIENT_FRAMES_MALFORMED, "the client speaks HTTP, this port speaks RocketMQ remoting");
+        } else {
+            refuse(
+                    ServerMetric.CLIENT_FRAMES_MALFORMED,
+                    "frame of " + length + " bytes after its length, allowed are 1 to "
+                            + (limits.frameBytes() - LENGTH_BYTES));
+        }
+    }
+
+    private void noteUnfinished(long bytes) {
+        long grown = bytes - unfinishedBytes;
+        unfinishedBytes = bytes;
+        clients.unfinished(grown);
+        if (bytes == 0) unfinishedSinceNanos = COMPLETE;
+        else if (unfinishedSinceNanos == COMPLETE || grown < 0) unfinishedSinceNanos = lastUsedNanos;
+        if (grown > 0 && clients.unfinishedBytes() > limits.unfinishedBytes()) clients.refuseHeaviest();
+    }
+
+    /// Received bytes that are not processed yet.
+    long unfinishedBytes() {
+        return unfinishedBytes;
+    }
+
+    /// Unfinished frames hold too many bytes together, and this client's hold the most.
+    void refuseAsHeaviest() {
+        refuse(
+                ServerMetric.CLIENT_INBOUND_FULL,
+                "unfinished frames of all clients hold " + clients.unfinishedBytes() + " bytes, allowed are "
+                        + limits.unfinishedBytes() + ", and the most is this one's: " + unfinishedBytes);
+        // The memory is freed with the connection; other clients must not be closed for it until then.
+        clients.unfinished(-unfinishedBytes);
+        unfinishedBytes = 0;
+    }
+
+    boolean isClosing() {
+        return closing;
+    }
+
+    /// Closes the connection if it has been idle, slow or not reading for too long.
+    void look(long now) {
+        if (connection.isLeaving()) return;
+        long queued = noteQueued();
+        if (isCrowded && !mustRead()) readAgain();
+        boolean progress = outbox.sentBytes() != sentBytes;
+        sentBytes = outbox.sentBytes();
+        if (progress || queued == 0) lastDrainedNanos = now;
+        if (progress) lastUsedNanos = now;
+        if (queued > limits.outboundBytes()) {
+            refuse(ServerMetric.CLIENT_STALLED_CLOSED, queued + " bytes wait for it to read");
+        } else if (now - lastDrainedNanos > limits.stalled().toNanos()) {
+            refuse(
+                    ServerMetric.CLIENT_STALLED_CLOSED,
+                    "has read nothing for " + limits.stalled() + ", bytes=" + queued);
+        } else if (queued == 0 && now - lastUsedNanos > limits.idle().toNanos()) {
+            refuse(ServerMetric.CLIENT_IDLE_CLOSED, "idle for " + limits.idle());
+        } else if (isSlow(now)) {
+            refuse(ServerMetric.CLIENT_FRAMES_SLOW, "a frame did not complete within " + limits.frameDeadline());
+        }
+    }
+
+    private boolean isSlow(long now) {
+        boolean unfinished = unfinishedSinceNanos != COMPLETE && !paused && !isCrowded && !isQueued;
+        return unfinished && now - unfinishedSinceNanos > limits.frameDeadline().toNanos();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) throws Exception {
+        boolean writable = ctx.channel().isWritable();
+        paused = !writable;
+        ctx.channel().config().setAutoRead(writable && !isCrowded && !isQueued);
+        if (paused) {
+            meter.add(ServerMetric.CLIENT_READING_PAUSED, 1);
+        } else {
+            if (unfinishedSinceNanos != COMPLETE) unfinishedSinceNanos = clients.now();
+            // Processes bytes that were received before the pause.
+            ctx.executor().execute(this::readAgain);
+        }
+    }
+
+    /// Processes bytes that were received but not handled yet. On the loop, and not from within such a call. A
+    /// handler before this one would not pass on a read without new bytes.
+    private void readAgain() {
+        var known = context;
+        if (known == null || known.isRemoved()) return;
+        try {
+            channelRead(known, Unpooled.EMPTY_BUFFER);
+        } catch (Exception e) {
+            exceptionCaught(known, e);
+        }
+    }
+
+    private void refuse(Metric metric, String why) {
+        if (closing) return;
+        closing = true;
+        meter.add(metric, 1);
+        refusals.refused("client connection closed", connection.remote(), why);
+        connection.closeNow();
+    }
+
+    /// The node refuses all clients at present: closes without a log line of its own.
+    void shutOut() {
+        if (closing) return;
+        closing = true;
+        meter.add(ServerMetric.CLIENTS_SHUT_OUT, 1);
+        connection.sendAway();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) throws Exception {
+        closing = true;
+        super.channelInactive(ctx);
+        clients.queued(-notedQueuedBytes);
+        notedQueuedBytes = 0;
+        clients.unfinished(-unfinishedBytes);
+        unfinishedBytes = 0;
+        clients.closed(this);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (cause instanceof IOException) {
+            var _ = ctx.close();
+        } else if (cause.getCause() instanceof SSLException failure) {
+            refuse(ServerMetric.CLIENT_TLS_FAILED, "no agreement on TLS: " + failure.getMessage());
+        } else {
+            refuse(ServerMetric.CLIENT_FRAMES_MALFORMED, "failed: " + cause);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.remoting;
+
+import io.netty.channel.EventLoop;
+import io.trijet.environment.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.concurrent.TimeUnit;
+
+/// The client connections of one event loop, with their total memory.
+///
+/// Owned by the loop. Checks each connection once per second for being idle, slow or stalled, instead of a
+/// timer for each.
+final class ClientChannels {
+    private static final long LOOK_MILLIS = 1_000;
+
+    private final EventLoop loop;
+    private final FairTurns turns;
+    private final Clock clock;
+    private final LinkedHashSet<ClientChannel> open = new LinkedHashSet<>();
+    private long unfinishedBytes;
+    private long queuedBytes;
+    /// An upper bound, which is made exact when it reaches the limit.
+    private long copiedBytes;
+    private boolean looking;
+
+    ClientChannels(EventLoop loop, FairTurns turns, Clock clock) {
+        this.loop = loop;
+        this.turns = turns;
+        this.clock = clock;
+    }
+
+    FairTurns turns() {
+        return turns;
+    }
+
+    void opened(ClientChannel client) {
+        open.add(client);
+        if (looking) return;
+        looking = true;
+        var _ = loop.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    void closed(ClientChannel client) {
+        open.remove(client);
+    }
+
+    /// Closes all connections, each after the bytes that were already pushed to it.
+    void shutOut() {
+        for (var client : new ArrayList<>(open)) client.shutOut();
+    }
+
+    /// An incomplete frame grew by `bytes`, or ended (negative).
+    void unfinished(long bytes) {
+        unfinishedBytes += bytes;
+        assert unfinishedBytes >= 0 : "unfinished frames hold " + unfinishedBytes + " bytes";
+    }
+
+    /// Closes the connection that holds most, and not the newest, which may be any client.
+    void refuseHeaviest() {
+        open.stream()
+                .filter(client -> !client.isClosing())
+                .max(Comparator.comparingLong(ClientChannel::unfinishedBytes))
+                .ifPresent(ClientChannel::refuseAsHeaviest);
+    }
+
+    long unfinishedBytes() {
+        return unfinishedBytes;
+    }
+
+    /// The answers that wait for one client grew by `bytes`, or shrank (negative).
+    void queued(long bytes) {
+        queuedBytes += bytes;
+        assert queuedBytes >= 0 : queuedBytes + " bytes wait for clients";
+    }
+
+    long queuedBytes() {
+        return queuedBytes;
+    }
+
+    /// An answer is about to be copied for a client. If the copies take more than `maxBytes`, the connection for
+    /// which most waits is closed.
+    void copying(long bytes, long maxBytes) {
+        if (copiedBytes > maxBytes)
+            copiedBytes = open.stream().mapToLong(ClientChannel::copiedBytes).sum();
+        if (copiedBytes > maxBytes)
+            open.stream()
+                    .max(Comparator.comparingLong(ClientChannel::copiedBytes))
+                    .ifPresent(ClientChannel::overflow);
+        copiedBytes += bytes;
+    }
+
+    long now() {
+        return clock.nanos();
+    }
+
+    private void look() {
+        long now = clock.nanos();
+        for (var client : new ArrayList<>(open)) client.look(now);
+    }
+}

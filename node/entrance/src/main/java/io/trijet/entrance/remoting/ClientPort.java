@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.remoting;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Promise;
+import io.trijet.environment.Address;
+import io.trijet.environment.Meter;
+import io.trijet.runtime.metrics.ServerMetric;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One listening address for clients, which can be closed and opened again.
+///
+/// Owned by one event loop. While it is closed there is no socket, so the kernel refuses clients at once. If
+/// the port is taken when it is to be opened again, this is retried until it is free: a node without it still
+/// votes and holds data, so it goes on and reports the problem.
+final class ClientPort {
+    static final Duration AGAIN = Duration.ofMillis(100);
+    private static final Duration CLOSES_WITHIN = Duration.ofSeconds(1);
+    private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
+
+    private final Address address;
+    private final ServerBootstrap bootstrap;
+    private final EventLoop owner;
+    private final Meter meter;
+    /// Also read by the thread that calls `cutOff`.
+    private volatile @Nullable Channel socket;
+
+    private boolean isWanted = true;
+    private boolean isCutOff;
+    private boolean hasEnded;
+    private boolean isBinding;
+    private volatile Optional<String> trouble = Optional.empty();
+
+    /// `socket` is bound to `address`, which has its real port.
+    ClientPort(Address address, Channel socket, ServerBootstrap bootstrap, EventLoop owner, Meter meter) {
+        this.address = address;
+        this.socket = socket;
+        this.bootstrap = bootstrap;
+        this.owner = owner;
+        this.meter = meter;
+    }
+
+    /// Why it is closed although it should be open. Any thread.
+    Optional<String> trouble() {
+        return trouble;
+    }
+
+    /// Any thread.
+    void shut() {
+        owner.execute(() -> {
+            isWanted = false;
+            trouble = Optional.empty();
+            closeSocket();
+        });
+    }
+
+    /// Any thread.
+    void open() {
+        owner.execute(() -> {
+            isWanted = !hasEnded;
+            bind();
+        });
+    }
+
+    /// Makes the kernel refuse clients even if the port's own loop is blocked. Any thread.
+    void cutOff() {
+        var open = socket;
+        if (open != null) SocketShutdown.ofListening(open);
+        owner.execute(() -> {
+            isCutOff = true;
+            closeSocket();
+        });
+    }
+
+    /// Opens the port again after `cutOff`, unless it is shut. Any thread.
+    void restore() {
+        owner.execute(() -> {
+            isCutOff = false;
+            bind();
+        });
+    }
+
+    /// Closes it finally, and waits until the socket is closed. Not on an event loop.
+    void end() {
+        Promise<Boolean> closed = owner.newPromise();
+        owner.execute(() -> {
+            hasEnded = true;
+            isWanted = false;
+            var open = socket;
+            socket = null;
+            if (open == null) closed.setSuccess(true);
+            else open.close().addListener(_ -> closed.setSuccess(true));
+        });
+        closed.awaitUninterruptibly(CLOSES_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void bind() {
+        if (!isWanted || isCutOff || isBinding || socket != null) return;
+        isBinding = true;
+        var binding = bootstrap.bind(address.host(), address.port());
+        binding.addListener(_ -> owner.execute(() -> bound(binding.channel(), Optional.ofNullable(binding.cause()))));
+    }
+
+    private void bound(Channel channel, Optional<Throwable> failure) {
+        isBinding = false;
+        if (failure.isPresent()) {
+            notBound(failure.get());
+            return;
+        }
+        trouble = Optional.empty();
+        socket = channel;
+        if (isWanted && !isCutOff) LOG.info("client port opened again address={}", address);
+        else closeSocket();
+    }
+
+    private void notBound(Throwable why) {
+        if (!isWanted) return;
+        meter.add(ServerMetric.CLIENT_PORTS_NOT_OPENED, 1);
+        if (trouble.isEmpty())
+            LOG.warn(
+                    "client port cannot be opened again yet, retrying address={} reason=\"{}\"",
+                    address,
+                    why.toString());
+        trouble = Optional.of("the client port " + address + " cannot be opened again: " + why.getMessage());
+        var _ = owner.schedule(this::bind, AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void closeSocket() {
+        var open = socket;
+        socket = null;
+        if (open != null) {
+            var _ = open.close();
+        }
+    }
+}

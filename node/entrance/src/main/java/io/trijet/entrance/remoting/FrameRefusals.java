@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.remoting;
+
+import io.trijet.environment.Connection;
+import io.trijet.environment.Meter;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.FrameHead;
+import io.trijet.runtime.metrics.ServerMetric;
+import io.trijet.runtime.text.RefusalLog;
+import java.lang.foreign.MemorySegment;
+
+/// Answers single invalid frames with an error, so that other requests on the connection go on.
+///
+/// Owned by the connection's loop.
+final class FrameRefusals {
+    private final Meter meter;
+    private final RefusalLog log;
+
+    FrameRefusals(Meter meter, RefusalLog log) {
+        this.meter = meter;
+        this.log = log;
+    }
+
+    /// Answers the sender of the frame, of which at least the header is present; one-way requests and
+    /// responses are dropped. False if the request cannot be identified: then the connection must be closed.
+    boolean refuse(MemorySegment frame, String why, Connection connection) {
+        var head = FrameHead.read(frame);
+        if (head.isEmpty()) return false;
+        meter.add(ServerMetric.CLIENT_FRAMES_REFUSED, 1);
+        log.refused(
+                "client frame refused",
+                connection.remote(),
+                "code=" + head.get().code() + " " + why);
+        if (!head.get().isResponse() && !head.get().isOneWay()) answer(head.get(), why, connection);
+        return true;
+    }
+
+    private static void answer(Frame head, String why, Connection connection) {
+        connection.push(FrameCodec.encodeResponse(head, FrameHead.refusal(head, why)));
+    }
+}

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.remoting;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SingleThreadEventLoop;
+import io.netty.channel.WriteBufferWaterMark;
+import io.trijet.config.RemotingLimits;
+import io.trijet.entrance.remoting.ClientChannel.Counts;
+import io.trijet.environment.Address;
+import io.trijet.environment.Clock;
+import io.trijet.environment.Meter;
+import io.trijet.runtime.EventLoops;
+import io.trijet.runtime.metrics.ServerMetric;
+import io.trijet.runtime.text.RefusalLog;
+import io.trijet.runtime.tls.PortTls;
+import io.trijet.runtime.tls.TlsMode;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// All listening ports for clients: those of the groups and the name server's, with common limits. `shut`
+/// refuses clients until `open`; `cutOff` does the same while an event loop is blocked, until `restore`.
+public final class Listener implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+
+    private final EventLoops loops;
+    private final RemotingLimits limits;
+    private final LongSupplier openFiles;
+    private final PortTls tls;
+    private final FrameHandler handler;
+    private final Counts counts;
+    private final Map<EventLoop, ClientChannels> clients = new LinkedHashMap<>();
+    private final AtomicInteger open = new AtomicInteger();
+    private final List<ClientPort> ports = new CopyOnWriteArrayList<>();
+    private final Set<NettyConnection> connections = ConcurrentHashMap.newKeySet();
+    private volatile boolean isShut;
+    private volatile boolean isCutOff;
+
+    /// `openFiles`: the current limit of open files of this process.
+    public Listener(
+            EventLoops loops,
+            RemotingLimits limits,
+            LongSupplier openFiles,
+            PortTls tls,
+            FrameHandler handler,
+            Clock clock,
+            Meter meter) {
+        this.loops = loops;
+        this.limits = limits;
+        this.openFiles = openFiles;
+        this.tls = tls;
+        this.handler = handler;
+        this.counts = new Counts(meter, new RefusalLog(LOG, clock));
+        for (var each : loops.group()) {
+            var loop = (SingleThreadEventLoop) each;
+            clients.put(loop, new ClientChannels(loop, new FairTurns(clock, FairTurns.Passes.of(loop)), clock));
+        }
+    }
+
+    /// Why fewer clients are accepted than `max-connections` says.
+    public Optional<String> shortage() {
+        long most = limits.connectionsWith(openFiles.getAsLong());
+        return most < limits.connections() ? Optional.of(limitText(most)) : Optional.empty();
+    }
+
+    private String limitText(long most) {
+        if (most == limits.connections()) return most + " connections (max-connections)";
+        return most + " connections: the process may open " + openFiles.getAsLong() + " files (ulimit -n), and keeps "
+                + limits.filesKept() + " for itself (files-kept)";
+    }
+
+    /// Listens on another address and returns the bound one (the port may have been 0).
+    public Address listen(Address address) throws IOException {
+        return listen(address, handler);
+    }
+
+    /// Like `listen`, with another handler for the frames.
+    public Address listen(Address address, FrameHandler own) throws IOException {
+        var bootstrap = bootstrap(own);
+        var bind = bootstrap.bind(address.host(), address.port()).awaitUninterruptibly();
+        if (!bind.isSuccess()) {
+            throw new IOException(
+                    "cannot listen for clients on " + address + ": "
+                            + bind.cause().getMessage(),
+                    bind.cause());
+        }
+        int port = ((InetSocketAddress) bind.channel().localAddress()).getPort();
+        var bound = new Address(address.host(), port);
+        ports.add(new ClientPort(bound, bind.channel(), bootstrap, loops.group().next(), counts.meter()));
+        return bound;
+    }
+
+    private ServerBootstrap bootstrap(FrameHandler own) {
+        int low = Math.max(1, limits.pauseBytes() / 4);
+        return new ServerBootstrap()
+                .group(loops.group())
+                .channel(loops.serverChannel())
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .option(ChannelOption.SO_BACKLOG, 1024)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(low, limits.pauseBytes()))
+                .childHandler(new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        accept(channel, own);
+                    }
+                });
+    }
+
+    /// Closes the ports and every connection, so that clients are refused at once and go elsewhere. Any
+    /// thread.
+    public void shut() {
+        // Set first, so that a connection being accepted is either refused or closed with the others.
+        isShut = true;
+        ports.forEach(ClientPort::shut);
+        clients.forEach((loop, ofLoop) -> loop.execute(ofLoop::shutOut));
+    }
+
+    /// Opens the ports again, each as soon as it is free. Any thread.
+    public void open() {
+        isShut = false;
+        ports.forEach(ClientPort::open);
+    }
+
+    /// An event loop is blocked: refuses clients and ends existing connections without using the loops. Any
+    /// thread.
+    public void cutOff() {
+        isCutOff = true;
+        ports.forEach(ClientPort::cutOff);
+        connections.forEach(NettyConnection::cutOff);
+        counts.meter().add(ServerMetric.EVENT_LOOPS_BLOCKED, 1);
+    }
+
+    /// The loops run again: opens the ports, unless they are shut. Any thread.
+    public void restore() {
+        isCutOff = false;
+        ports.forEach(ClientPort::restore);
+    }
+
+    /// Why a port is closed that should be open. Any thread.
+    public Optional<String> trouble() {
+        return ports.stream().map(ClientPort::trouble).flatMap(Optional::stream).findFirst();
+    }
+
+    /// Counts a connection, whatever it speaks. False if there are too many, or if clients are refused now: then it is
+    /// closed. On the connection's loop.
+    public boolean admits(Channel channel) {
+        int count = open.incrementAndGet();
+        counts.meter().set(ServerMetric.CLIENT_CONNECTIONS, count);
+        channel.closeFuture()
+                .addListener(_ -> counts.meter().set(ServerMetric.CLIENT_CONNECTIONS, open.decrementAndGet()));
+        if (isShut || isCutOff) {
+            counts.meter().add(ServerMetric.CLIENTS_SHUT_OUT, 1);
+            var _ = channel.close();
+            return false;
+        }
+        long most = limits.connectionsWith(openFiles.getAsLong());
+        if (count > most) {
+            counts.meter().add(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
+            var why = "already " + limitText(most);
+            counts.refusals().refused("client connection refused", channel.remoteAddress(), why);
+            var _ = channel.close();
+            return false;
+        }
+        return true;
+    }
+
+    private void accept(Channel channel, FrameHandler own) {
+        if (!admits(channel)) return;
+        var ofLoop = clients.get(channel.eventLoop());
+        if (ofLoop == null) throw new IllegalStateException("accepted on a foreign loop: " + channel);
+        var outbox = loops.outbox(channel);
+        var connection = new NettyConnection(channel, outbox);
+        connections.add(connection);
+        channel.closeFuture().addListener(_ -> connections.remove(connection));
+        tls.accept(channel, () -> plain(channel));
+        channel.pipeline().addLast(new ClientChannel(limits, own, ofLoop, connection, outbox, counts));
+        // Another loop may have blocked just now.
+        if (isCutOff) connection.cutOff();
+    }
+
+    private void plain(Channel channel) {
+        if (tls.mode() == TlsMode.PERMISSIVE) {
+            counts.meter().add(ServerMetric.CLIENT_PLAIN_ACCEPTED, 1);
+            return;
+        }
+        counts.meter().add(ServerMetric.CLIENT_PLAIN_REFUSED, 1);
+        counts.refusals()
+                .refused(
+                        "client connection closed",
+                        channel.remoteAddress(),
+                        "this port speaks TLS only: start the client with tls.enable=true");
+    }
+
+    /// Any thread.
+    public boolean hasClients() {
+        return open.get() > 0;
+    }
+
+    /// Accepts no new connections; open ones stay.
+    public void stopAccepting() {
+        ports.forEach(ClientPort::end);
+    }
+
+    @Override
+    public void close() {
+        stopAccepting();
+    }
+}

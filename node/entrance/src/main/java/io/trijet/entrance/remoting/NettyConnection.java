@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.remoting;
+
+import io.netty.channel.Channel;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.trijet.environment.Address;
+import io.trijet.environment.Connection;
+import io.trijet.environment.Lane;
+import io.trijet.runtime.SocketWriter;
+import java.lang.foreign.MemorySegment;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A client's socket, as a `Connection` for the broker.
+///
+/// Bytes pushed during a pass of the socket's loop are written together at its end; bytes from other threads
+/// are copied and passed to the loop. Closing first sends what was pushed before, as far as the socket accepts
+/// it.
+final class NettyConnection implements Connection {
+    private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
+    private static final Duration LINGERS = Duration.ofSeconds(1);
+
+    private final Channel channel;
+    private final SocketWriter outbox;
+    private final Address remote;
+    private final AtomicBoolean isLeaving = new AtomicBoolean();
+    private LongPredicate hasRoom = _ -> true;
+
+    NettyConnection(Channel channel, SocketWriter outbox) {
+        this.channel = channel;
+        this.outbox = outbox;
+        this.remote = channel.remoteAddress() instanceof InetSocketAddress socket
+                ? new Address(socket.getAddress().getHostAddress(), socket.getPort())
+                : new Address("unknown", 0);
+    }
+
+    @Override
+    public Address remote() {
+        return remote;
+    }
+
+    @Override
+    public void push(MemorySegment bytes) {
+        if (channel.eventLoop().inEventLoop()) {
+            add(bytes);
+        } else {
+            var copy = copyOf(bytes);
+            channel.eventLoop().execute(() -> add(copy));
+        }
+    }
+
+    @Override
+    public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
+        if (channel.eventLoop().inEventLoop()) {
+            pushHere(head, body, whenDone);
+        } else {
+            var copy = copyOf(head);
+            channel.eventLoop().execute(() -> pushHere(copy, body, whenDone));
+        }
+    }
+
+    private void pushHere(MemorySegment head, MemorySegment body, Runnable whenDone) {
+        if (add(head)) outbox.addBorrowed(body, whenDone);
+        else whenDone.run();
+    }
+
+    /// False if the bytes are dropped, and all that follow them.
+    private boolean add(MemorySegment bytes) {
+        if (!hasRoom.test(bytes.byteSize())) return false;
+        outbox.add(bytes);
+        return true;
+    }
+
+    /// `room` is asked before so many bytes are copied. Once it says no it closes the connection, and never says yes
+    /// again. On the loop.
+    void limitWith(LongPredicate room) {
+        hasRoom = room;
+    }
+
+    private static MemorySegment copyOf(MemorySegment bytes) {
+        var copy = MemorySegment.ofArray(new byte[Math.toIntExact(bytes.byteSize())]);
+        return copy.copyFrom(bytes);
+    }
+
+    @Override
+    public void close(String why) {
+        if (!channel.isActive() || isLeaving.get()) return;
+        LOG.info("client connection closed remote={} reason=\"{}\"", remote, why);
+        sendAway();
+    }
+
+    /// Closes at once because of the client's behaviour. The caller has counted or logged the reason.
+    void closeNow() {
+        channel.eventLoop().execute(() -> {
+            outbox.writeAll();
+            closeSocket();
+        });
+    }
+
+    /// Pauses or continues reading from the client. On the loop.
+    void reading(boolean isOn) {
+        channel.config().setAutoRead(isOn && channel.isWritable());
+    }
+
+    /// True once the client was told to leave: its further input is ignored.
+    boolean isLeaving() {
+        return isLeaving.get();
+    }
+
+    /// Closes the output, and the socket when the client has closed it too or after a delay. If a socket is
+    /// closed with unread bytes the kernel resets it, and after a reset the official client lets waiting sends
+    /// time out instead of trying another broker at once.
+    void sendAway() {
+        if (!isLeaving.compareAndSet(false, true)) return;
+        channel.eventLoop().execute(() -> {
+            outbox.writeAll();
+            if (channel instanceof DuplexChannel duplex) closeOutput(duplex);
+            else closeSocket();
+        });
+    }
+
+    /// Like `sendAway`, but works if the socket's loop is blocked: the client is told at once. The loop closes
+    /// the socket when it runs again, and drops what the client has sent meanwhile. Any thread.
+    void cutOff() {
+        sendAway();
+        SocketShutdown.ofOutput(channel);
+    }
+
+    private void closeOutput(DuplexChannel duplex) {
+        var tls = channel.pipeline().get(SslHandler.class);
+        if (tls == null) endOutput(duplex);
+        else tls.closeOutbound().addListener(_ -> endOutput(duplex));
+        channel.config().setAutoRead(true);
+        var _ = channel.eventLoop().schedule(this::closeSocket, LINGERS.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private static void endOutput(DuplexChannel duplex) {
+        var _ = duplex.shutdownOutput();
+    }
+
+    private void closeSocket() {
+        var _ = channel.close();
+    }
+
+    @Override
+    public void onClosed(Lane lane, Runnable whenClosed) {
+        channel.closeFuture().addListener(_ -> lane.post(whenClosed));
+    }
+
+    @Override
+    public String toString() {
+        return remote.toString();
+    }
+}

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.remoting;
+
+import io.netty.channel.Channel;
+import io.netty.channel.unix.Socket;
+import io.netty.channel.unix.UnixChannel;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Shuts a socket down by a direct system call (`shutdown(2)`), without the event loop that owns it, which may
+/// be blocked. The loop still owns the socket and closes it when it runs again.
+///
+/// Not possible for sockets of the fallback transport (`nio`): they stay open until the loop runs again.
+final class SocketShutdown {
+    private static final Logger LOG = LoggerFactory.getLogger(SocketShutdown.class);
+
+    private SocketShutdown() {}
+
+    /// The other end sees the end of the stream.
+    static void ofOutput(Channel connected) {
+        shutdown(connected, false);
+    }
+
+    /// The kernel refuses new connections.
+    static void ofListening(Channel listening) {
+        shutdown(listening, true);
+    }
+
+    private static void shutdown(Channel channel, boolean alsoInput) {
+        if (!(channel instanceof UnixChannel unix) || !(unix.fd() instanceof Socket socket)) return;
+        try {
+            socket.shutdown(alsoInput, true);
+        } catch (IOException e) {
+            // One of the ends has closed it meanwhile.
+            LOG.debug("socket not shut down channel={}", channel, e);
+        }
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+final class LargeAnswersTest {
+    private static final String MESSAGES = "/v1/console/messages";
+
+    private final LargeAnswers answers = new LargeAnswers(Duration.ZERO);
+    private final AtomicInteger served = new AtomicInteger();
+
+    /// Runs `last` while so many requests for the path are being served.
+    private void during(int count, String path, Runnable last) {
+        if (count == 0) last.run();
+        else answers.serve(path, () -> during(count - 1, path, last));
+    }
+
+    @Test
+    void one_request_above_the_limit_is_refused_and_a_failed_one_gives_its_turn_back() {
+        assertThatThrownBy(() -> during(3, MESSAGES, served::incrementAndGet))
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.status()).isEqualTo(429));
+        during(2, MESSAGES, served::incrementAndGet);
+        assertThat(served).hasValue(1);
+    }
+
+    @Test
+    void a_full_kind_of_route_delays_no_other() {
+        during(
+                4,
+                "/v1/backup/records",
+                () -> during(4, "/metrics", () -> during(9, "/health/live", served::incrementAndGet)));
+        assertThat(served).hasValue(1);
+    }
+}

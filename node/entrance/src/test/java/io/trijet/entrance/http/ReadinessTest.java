@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.broker.view.NodeView;
+import io.trijet.broker.view.NodeView.ShardView;
+import io.trijet.broker.view.Refusal;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.Acknowledgement;
+import io.trijet.replication.Leadership;
+import io.trijet.replication.MemberHealth;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.ReplicationView;
+import io.trijet.replication.ReplicationView.ReplicaView;
+import io.trijet.shard.state.BrokerState;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ReadinessTest {
+    private static final NodeId SELF = new NodeId("n0");
+    private static final NodeId LEADER = new NodeId("n1");
+
+    private ReplicationMode mode = ReplicationMode.RAFT;
+    private String role = "follower";
+    private Optional<NodeId> leader = Optional.of(LEADER);
+    private boolean hasCaughtUp = true;
+    private boolean isServing = true;
+    private boolean isDrained;
+    private Optional<String> shutBecause = Optional.empty();
+    private MemberHealth.State otherState = MemberHealth.State.ALIVE;
+    private Set<String> leaderless = Set.of();
+    private Set<NodeId> voters = Set.of(SELF);
+    private Optional<String> portTrouble = Optional.empty();
+
+    private List<Refusal> refusals = List.of();
+
+    private List<String> reasons() {
+        return Readiness.reasons(Optional.of(view()), leaderless, portTrouble);
+    }
+
+    private NodeView view() {
+        var row = new ReplicaView(SELF, role, 100, 100, 4_096, false, MemberHealth.State.ALIVE, "heard", 0);
+        var other = new ReplicaView(LEADER, "follower", 0, 0, 0, false, otherState, "", 12_300);
+        var replication = new ReplicationView(
+                "broker-a",
+                mode,
+                SELF,
+                new Leadership.Following(1, leader),
+                leader,
+                0,
+                100,
+                100,
+                100,
+                Acknowledgement.STORED_ONLY,
+                "",
+                hasCaughtUp,
+                0,
+                0,
+                new ReplicationView.VotersView(voters, Set.of()),
+                List.of(),
+                List.of(row, other));
+        var group = new ShardView(
+                "broker-a",
+                replication,
+                100,
+                new BrokerState(),
+                Collections.emptySortedMap(),
+                List.of(),
+                0,
+                refusals,
+                Map::of);
+        return new NodeView(
+                "cluster", "id", SELF, isServing, shutBecause, isDrained, 0, 0.1, List.of(group), List::of, Map.of());
+    }
+
+    @Test
+    void a_ready_node_says_what_it_refuses_all_the_same() {
+        refusals = List.of(new Refusal(Refusal.Kind.SENDS, "the disk is full"));
+        var health = Health.of(reasons(), Optional.of(view()), List.of("the certificate expires"));
+        assertThat(health.isReady()).isTrue();
+        assertThat(health.notes())
+                .containsExactly("sends to broker-a are refused here: the disk is full", "the certificate expires");
+    }
+
+    @Test
+    void a_node_in_sync_with_a_leader_is_ready() {
+        assertThat(reasons()).isEmpty();
+    }
+
+    @Test
+    void one_that_still_recovers_is_not() {
+        assertThat(Readiness.reasons(Optional.empty(), Set.of(), Optional.empty()))
+                .containsExactly("the log is being recovered: wait");
+    }
+
+    @Test
+    void one_that_has_not_been_in_sync_since_its_start_is_not_and_says_how_much_is_missing() {
+        hasCaughtUp = false;
+        assertThat(reasons())
+                .singleElement()
+                .asString()
+                .contains("broker-a", "4096 bytes", "stop no other node meanwhile");
+    }
+
+    @Test
+    void an_election_changes_nothing_until_it_takes_too_long() {
+        leader = Optional.empty();
+        assertThat(reasons()).isEmpty();
+        leaderless = Set.of("broker-a");
+        assertThat(reasons()).singleElement().asString().contains("broker-a has no leader");
+    }
+
+    @Test
+    void without_a_leader_only_nodes_that_are_not_heard_are_said_to_be_missing() {
+        leader = Optional.empty();
+        leaderless = Set.of("broker-a");
+        assertThat(reasons())
+                .singleElement()
+                .asString()
+                .contains("hears all others", "overloaded")
+                .doesNotContain("Start");
+        otherState = MemberHealth.State.DOWN;
+        assertThat(reasons()).singleElement().asString().contains("Not heard here: n1 for 12 s", "Start them if");
+    }
+
+    @Test
+    void before_the_first_leader_nobody_is_ready() {
+        leader = Optional.empty();
+        hasCaughtUp = false;
+        assertThat(reasons()).singleElement().asString().contains("broker-a has no leader");
+    }
+
+    @Test
+    void learners_among_themselves_are_not_told_to_delete_what_another_node_may_need() {
+        leader = Optional.empty();
+        hasCaughtUp = false;
+        role = "learner";
+        assertThat(reasons())
+                .singleElement()
+                .asString()
+                .contains("Start all nodes", "Delete none")
+                .doesNotContain("trijet format");
+    }
+
+    @Test
+    void a_node_that_only_follows_says_who_votes() {
+        leader = Optional.empty();
+        hasCaughtUp = false;
+        role = "learner";
+        voters = Set.of(LEADER);
+        assertThat(reasons()).singleElement().asString().contains("follows it without a vote", "start [n1]");
+    }
+
+    @Test
+    void where_nobody_is_elected_an_operator_is_told_to_promote() {
+        mode = ReplicationMode.ASYNC;
+        leader = Optional.empty();
+        leaderless = Set.of("broker-a");
+        assertThat(reasons()).singleElement().asString().contains("trijet promote");
+    }
+
+    @Test
+    void who_refuses_clients_or_was_drained_is_not_ready() {
+        isServing = false;
+        assertThat(reasons()).singleElement().asString().contains("does not serve");
+        portTrouble = Optional.of("the port is taken");
+        assertThat(reasons()).containsExactly("the port is taken");
+        shutBecause = Optional.of("no majority");
+        assertThat(reasons()).containsExactly("clients are refused: no majority");
+        isDrained = true;
+        assertThat(reasons()).singleElement().asString().contains("drained");
+    }
+}

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import io.netty.channel.SingleThreadEventLoop;
+import io.trijet.environment.Clock;
+import io.trijet.runtime.BlockedLoopRule.Thresholds;
+import io.trijet.runtime.KernelThread.State;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Detects blocked event loops from a thread of its own: a loop may hang in a write to a disk, a page fault,
+/// or any other call that does not return. The reaction runs on that thread, because the loop cannot.
+///
+/// Every 100 ms each loop is asked to run a task. `silentNanos` and `isInKernel` may be called from any thread
+/// and need no loop. Time in which this whole process did not run does not count.
+public final class BlockedLoopDetector implements AutoCloseable {
+    static final Duration INTERVAL = Duration.ofMillis(100);
+    private static final long LONGEST_STEP_NANOS = 2 * INTERVAL.toNanos();
+    private static final Logger LOG = LoggerFactory.getLogger(BlockedLoopDetector.class);
+
+    private final Clock clock;
+    private final Thresholds thresholds;
+    private final Reaction reaction;
+    private final List<Watched> loops;
+    private final Thread thread =
+            Thread.ofPlatform().name("blocked-loops").daemon(true).unstarted(this::run);
+
+    /// Callbacks for a loop that is blocked, and for all running again.
+    /// On the detector's thread, which must not wait for a loop or a disk.
+    public record Reaction(Runnable blocked, Runnable running) {}
+
+    /// One event loop. Its thread answers; the detector's thread judges.
+    private static final class Watched {
+        private final SingleThreadEventLoop loop;
+        private BlockedLoopRule.State state = BlockedLoopRule.State.AT_START;
+        private volatile boolean isAsked;
+        private volatile long ranNanos;
+        /// Null until the loop has run once.
+        private volatile @Nullable KernelThread thread;
+
+        private Watched(SingleThreadEventLoop loop, long nowNanos) {
+            this.loop = loop;
+            this.ranNanos = nowNanos;
+        }
+
+        private void ask(Clock clock) {
+            isAsked = true;
+            loop.execute(() -> {
+                if (thread == null) thread = KernelThread.current();
+                ranNanos = clock.nanos();
+                isAsked = false;
+            });
+        }
+
+        private State kernelState() {
+            var known = thread;
+            return known == null ? State.UNKNOWN : known.state();
+        }
+    }
+
+    private BlockedLoopDetector(EventLoops loops, Clock clock, Thresholds thresholds, Reaction reaction) {
+        this.clock = clock;
+        this.thresholds = thresholds;
+        this.reaction = reaction;
+        this.loops = loops.all().stream()
+                .map(loop -> new Watched(loop, clock.nanos()))
+                .toList();
+    }
+
+    /// A loop is blocked after standing still for `blocked`, and counts as running again after it has run for
+    /// `running`.
+    public static BlockedLoopDetector start(
+            EventLoops loops, Clock clock, Duration blocked, Duration running, Reaction reaction) {
+        var detector = new BlockedLoopDetector(loops, clock, new Thresholds(blocked, running), reaction);
+        detector.thread.start();
+        return detector;
+    }
+
+    /// How long the longest-blocked loop has not run. Any thread.
+    public long silentNanos() {
+        long now = clock.nanos();
+        return loops.stream().mapToLong(one -> now - one.ranNanos).max().orElse(0);
+    }
+
+    /// True if a loop has just been standing still in a system call that not even SIGKILL interrupts. Any
+    /// thread.
+    public boolean isInKernel() {
+        long now = clock.nanos();
+        return loops.stream()
+                .anyMatch(one -> now - one.ranNanos > LONGEST_STEP_NANOS && one.kernelState() == State.UNINTERRUPTIBLE);
+    }
+
+    private void run() {
+        long lookedNanos = clock.nanos();
+        try {
+            while (true) {
+                Thread.sleep(INTERVAL);
+                long now = clock.nanos();
+                look(Math.min(now - lookedNanos, LONGEST_STEP_NANOS));
+                lookedNanos = now;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the event loops have ended", e);
+        }
+    }
+
+    private void look(long awakeNanos) {
+        boolean wasBlocked = isAnyBlocked();
+        for (var one : loops) {
+            boolean hasRun = !one.isAsked;
+            boolean isRunnable = !hasRun && one.kernelState() == State.RUNNABLE;
+            one.state = BlockedLoopRule.next(
+                    one.state, new BlockedLoopRule.Look(hasRun, isRunnable, awakeNanos), thresholds);
+            if (hasRun) one.ask(clock);
+        }
+        if (isAnyBlocked() != wasBlocked) changed(!wasBlocked);
+    }
+
+    private boolean isAnyBlocked() {
+        return loops.stream().anyMatch(one -> one.state.isBlocked());
+    }
+
+    private void changed(boolean isBlocked) {
+        if (isBlocked) reaction.blocked().run();
+        else reaction.running().run();
+        long silentMillis = silentNanos() / 1_000_000;
+        boolean isInKernel = isInKernel();
+        // On another thread, because the log file may lie on the disk that hangs.
+        Thread.ofVirtual().start(() -> log(isBlocked, silentMillis, isInKernel));
+    }
+
+    private static void log(boolean isBlocked, long silentMillis, boolean isInKernel) {
+        if (isBlocked)
+            LOG.error(
+                    "event loop blocked, refusing clients millis={} waitsFor={}",
+                    silentMillis,
+                    isInKernel ? "disk" : "unknown");
+        else LOG.info("event loops run again, accepting clients");
+    }
+
+    /// Why the node cannot answer at present, for people; empty while its loops run. Any thread.
+    public Optional<String> trouble() {
+        long silentMillis = silentNanos() / 1_000_000;
+        if (silentMillis <= INTERVAL.toMillis() * 5) return Optional.empty();
+        return Optional.of("this node's event loop has not run for " + silentMillis + " ms: "
+                + (isInKernel()
+                        ? "it waits for a disk that does not answer; look at the file systems of its data and its log"
+                        : "the machine is overloaded, or the process hangs"));
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import io.netty.channel.SingleThreadEventLoop;
+import io.trijet.environment.Clock;
+import io.trijet.environment.YieldedTasks;
+import java.util.ArrayList;
+
+/// Runs the work at the end of each pass of an event loop: first the lanes' deferred tasks (append, force,
+/// send, answer), then the connections' writes, each with one system call.
+///
+/// A pass waits for ready sockets, reads them, runs queued tasks and due timers, gives yielded tasks a turn,
+/// and then runs this. Owned by the loop's thread. A task deferred by a deferred task belongs to the next
+/// pass; that pass, and one with yielded tasks, looks at the sockets without waiting for them.
+final class EventLoopPass {
+    private final SingleThreadEventLoop loop;
+    private ArrayList<Runnable> deferred = new ArrayList<>();
+    private ArrayList<Runnable> running = new ArrayList<>();
+    private final ArrayList<Runnable> writes = new ArrayList<>();
+    private final YieldedTasks yielded;
+    private boolean armed;
+    private boolean ending;
+
+    EventLoopPass(SingleThreadEventLoop loop, Clock clock) {
+        this.loop = loop;
+        this.yielded = new YieldedTasks(clock);
+    }
+
+    /// Runs `task` once at the end of this pass.
+    void defer(Runnable task) {
+        assert loop.inEventLoop() : "deferred from outside the loop";
+        deferred.add(task);
+        arm();
+    }
+
+    /// Runs `write` once after all deferred tasks of this pass. A deferred task may call this too.
+    void write(Runnable write) {
+        assert loop.inEventLoop() : "written from outside the loop";
+        writes.add(write);
+        arm();
+    }
+
+    /// Runs `rest` in a later pass, after everything that is ready there.
+    void yieldThen(Runnable rest) {
+        assert loop.inEventLoop() : "yielded from outside the loop";
+        yielded.add(rest);
+        arm();
+    }
+
+    private void arm() {
+        if (armed || ending) return;
+        armed = true;
+        loop.executeAfterEventLoopIteration(this::end);
+    }
+
+    private void end() {
+        armed = false;
+        ending = true;
+        try {
+            runDeferred();
+            // A write may free space and so cause another one. They are few, and each adds at most itself
+            // again.
+            for (int i = 0; i < writes.size(); i++) writes.get(i).run();
+        } finally {
+            writes.clear();
+            ending = false;
+            // Uses the task queue, which keeps the loop from waiting for sockets; a direct call would run in
+            // this pass.
+            if (!deferred.isEmpty() || !yielded.isEmpty()) loop.execute(this::beginPass);
+        }
+    }
+
+    private void beginPass() {
+        // The loop has ended and empties its queue: there is no next pass.
+        if (loop.isShutdown()) return;
+        arm();
+        // After input that arrived meanwhile and due timers, which are queued by now.
+        if (!yielded.isEmpty()) loop.execute(yielded::takeTurn);
+    }
+
+    private void runDeferred() {
+        var tasks = deferred;
+        deferred = running;
+        running = tasks;
+        for (var task : tasks) task.run();
+        tasks.clear();
+    }
+}

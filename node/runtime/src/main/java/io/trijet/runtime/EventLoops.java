@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import io.netty.channel.Channel;
+import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.SingleThreadEventLoop;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.trijet.environment.Clock;
+import io.trijet.environment.Lane;
+import io.trijet.runtime.EventLoopLane.LoopAndPassEnd;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+
+/// The node's event loops, on which all lanes, client connections and member connections run.
+///
+/// One loop by default: with few cores a second one costs more in wake-ups than it gains. Loops use epoll if
+/// Netty's native library can be loaded, else NIO. Their threads are never interrupted, because that would
+/// close the files they write.
+public final class EventLoops implements AutoCloseable {
+    private final MultiThreadIoEventLoopGroup group;
+    private final boolean epoll;
+    private final Map<SingleThreadEventLoop, EventLoopPass> passEnds = new LinkedHashMap<>();
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<String, EventLoopLane> lanes = new LinkedHashMap<>();
+    private final Clock clock;
+    private final int laneLimit;
+    private final Consumer<Throwable> whenFailed;
+    private final FailedRequests failedRequests;
+
+    public EventLoops(int count, Clock clock, int laneLimit, Consumer<Throwable> whenFailed) {
+        this.epoll = Epoll.isAvailable();
+        this.group = new MultiThreadIoEventLoopGroup(
+                count,
+                new DefaultThreadFactory("lane", true),
+                epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        this.clock = clock;
+        this.laneLimit = laneLimit;
+        this.whenFailed = whenFailed;
+        this.failedRequests = new FailedRequests(clock);
+        for (var executor : group) {
+            var loop = (SingleThreadEventLoop) executor;
+            passEnds.put(loop, new EventLoopPass(loop, clock));
+        }
+    }
+
+    /// The lane for a name; the same name always gives the same lane. Lanes are assigned to the loops in turn.
+    public EventLoopLane lane(String name) {
+        lock.lock();
+        try {
+            return lanes.computeIfAbsent(name, this::newLane);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private EventLoopLane newLane(String name) {
+        var loop = (SingleThreadEventLoop) group.next();
+        return new EventLoopLane(
+                name, new LoopAndPassEnd(loop, passEndOf(loop)), clock, laneLimit, whenFailed, failedRequests);
+    }
+
+    /// Runs `task` at once, as part of this pass, if the caller is on `lane`; else posts it.
+    static void deliver(Lane lane, Runnable task) {
+        if (lane instanceof EventLoopLane here && here.isCurrent()) here.enter(task);
+        else lane.post(task);
+    }
+
+    EventLoopPass passEndOf(SingleThreadEventLoop loop) {
+        var passEnd = passEnds.get(loop);
+        if (passEnd == null) throw new IllegalArgumentException("not one of this node's loops: " + loop);
+        return passEnd;
+    }
+
+    /// The writer for `channel`, which is registered with one of these loops.
+    public SocketWriter outbox(Channel channel) {
+        return new SocketWriter(channel, passEndOf((SingleThreadEventLoop) channel.eventLoop()));
+    }
+
+    Set<SingleThreadEventLoop> all() {
+        return passEnds.keySet();
+    }
+
+    /// The loop for everything that is not distributed.
+    SingleThreadEventLoop first() {
+        return passEnds.keySet().iterator().next();
+    }
+
+    /// Where the lanes, and all other entrances of the node, report an exception that failed one request.
+    public FailedRequests failedRequests() {
+        return failedRequests;
+    }
+
+    public IoEventLoopGroup group() {
+        return group;
+    }
+
+    public Class<? extends ServerChannel> serverChannel() {
+        return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+    }
+
+    Class<? extends SocketChannel> clientChannel() {
+        return epoll ? EpollSocketChannel.class : NioSocketChannel.class;
+    }
+
+    /// `epoll` or `nio`, for the start-up line.
+    public String transport() {
+        return epoll ? "epoll" : "nio";
+    }
+
+    boolean isEpoll() {
+        return epoll;
+    }
+
+    @Override
+    public void close() {
+        group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
+    }
+}

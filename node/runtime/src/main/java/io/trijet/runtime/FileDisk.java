@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import io.trijet.environment.Disk;
+import io.trijet.environment.Lane;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// The files of one directory, as a `Disk`.
+///
+/// Must not be called by a thread that can be interrupted, because an interrupt closes a `FileChannel` for all
+/// its users. Only lanes, fsync threads and command line tools call it; the HTTP server asks a lane.
+public final class FileDisk implements Disk, AutoCloseable {
+    /// Copy-on-write file systems.
+    private static final Set<String> COPYING = Set.of("btrfs", "zfs", "bcachefs");
+
+    private static final Set<StandardOpenOption> NEW =
+            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    private static final Set<StandardOpenOption> KEPT =
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    private static final Set<StandardOpenOption> REPLACED =
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+
+    private final Path directory;
+    private final FileStore store;
+    private final NewFiles newFiles;
+    private final FsyncThread flusher;
+    private final FsyncThread.Forceable names = this::forceNames;
+
+    /// Kept open until `close`: POSIX drops a process's lock as soon as it closes *any* descriptor of the
+    /// file, so no other code here closes one.
+    private final List<FileChannel> lockFiles = new ArrayList<>();
+
+    /// How files that exist are opened.
+    private final Set<StandardOpenOption> access;
+
+    private FileDisk(Path directory, Set<StandardOpenOption> access) throws IOException {
+        this.directory = directory;
+        this.access = access;
+        this.store = Files.getFileStore(directory);
+        this.newFiles = NewFiles.in(directory);
+        this.flusher = new FsyncThread(directory.getFileName().toString());
+    }
+
+    /// Opens the directory, or creates it.
+    public static FileDisk at(Path directory) throws IOException {
+        var absolute = directory.toAbsolutePath().normalize();
+        if (!Files.isDirectory(absolute)) {
+            NewFiles.createDirectories(absolute);
+            var parent = absolute.getParent();
+            if (parent != null) forceDirectory(parent);
+        }
+        return new FileDisk(absolute, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE));
+    }
+
+    /// A directory that exists and is only looked at: its medium, or its owner, may forbid more.
+    public static FileDisk readOnly(Path directory) throws IOException {
+        return new FileDisk(directory.toAbsolutePath().normalize(), Set.of(StandardOpenOption.READ));
+    }
+
+    /// The directory's path, for messages.
+    public Path path() {
+        return directory;
+    }
+
+    private Path file(String name) {
+        return directory.resolve(FileNames.checked(name));
+    }
+
+    @Override
+    public DiskFile create(String name, long size) throws IOException {
+        var path = file(name);
+        var channel = FileChannel.open(path, NEW, NewFiles.CLOSED);
+        try {
+            newFiles.give(path);
+            if (size > 0) channel.write(ByteBuffer.allocate(1), size - 1);
+            return new RealFile(path, channel, flusher);
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public DiskFile open(String name) throws IOException {
+        var path = file(name);
+        var channel = FileChannel.open(path, access);
+        return new RealFile(path, channel, flusher);
+    }
+
+    @Override
+    public boolean exists(String name) {
+        return Files.isRegularFile(file(name));
+    }
+
+    @Override
+    public List<String> names() throws IOException {
+        try (var files = Files.list(directory)) {
+            return files.filter(Files::isRegularFile)
+                    .map(file -> file.getFileName().toString())
+                    .filter(name -> !name.endsWith(FileNames.REPLACING))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @Override
+    public void replace(String name, MemorySegment content) throws IOException {
+        var target = file(name);
+        var replacing = directory.resolve(name + FileNames.REPLACING);
+        try (var channel = FileChannel.open(replacing, REPLACED, NewFiles.CLOSED)) {
+            newFiles.give(replacing);
+            var source = content.asByteBuffer();
+            while (source.hasRemaining()) channel.write(source);
+            channel.force(true);
+        }
+        Files.move(replacing, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        forceNames();
+    }
+
+    @Override
+    public MemorySegment read(String name) throws IOException {
+        return MemorySegment.ofArray(Files.readAllBytes(file(name)));
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+        Files.move(file(from), file(to), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Files.deleteIfExists(file(name));
+    }
+
+    @Override
+    public void forceNames() throws IOException {
+        forceDirectory(directory);
+    }
+
+    @Override
+    public void forceNames(Lane lane, Forced forced) {
+        flusher.force(names, lane, forced);
+    }
+
+    private static void forceDirectory(Path directory) throws IOException {
+        try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    @Override
+    public boolean hasDirectory(String name) {
+        return Files.isDirectory(file(name));
+    }
+
+    @Override
+    public Disk directory(String name) throws IOException {
+        boolean isReadOnly = !access.contains(StandardOpenOption.WRITE);
+        if (isReadOnly) return readOnly(file(name));
+        var below = at(file(name));
+        // Earlier versions left it open to all users.
+        NewFiles.close(below.directory);
+        return below;
+    }
+
+    @Override
+    public long totalBytes() throws IOException {
+        return store.getTotalSpace();
+    }
+
+    @Override
+    public long usableBytes() throws IOException {
+        return store.getUsableSpace();
+    }
+
+    @Override
+    public boolean writesInPlace() {
+        return !COPYING.contains(store.type());
+    }
+
+    @Override
+    public boolean lock(String name, String holder) throws IOException {
+        var channel = FileChannel.open(file(name), KEPT, NewFiles.CLOSED);
+        lockFiles.add(channel);
+        newFiles.give(file(name));
+        if (!isMine(channel)) return false;
+        var text = holder + ", pid " + ProcessHandle.current().pid() + "\n";
+        channel.truncate(0);
+        channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)), 0);
+        return true;
+    }
+
+    /// Releases its locks, for a process that continues without the directory.
+    @Override
+    public void close() throws IOException {
+        for (var file : lockFiles) file.close();
+    }
+
+    private static boolean isMine(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false; // This very process holds it already.
+        }
+    }
+}

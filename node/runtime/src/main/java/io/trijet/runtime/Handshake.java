@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import io.trijet.environment.NodeId;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/// The handshake of a member connection, by which both members prove that they know the secret before any data
+/// is accepted.
+///
+/// ```
+///  dialler                                         acceptor
+///  hello: magic, version, cluster, from, to, nonce ──►
+///                                            ◄── challenge: nonce
+///  proof: HMAC("dial", hello, challenge) ──►
+///                                            ◄── proof: HMAC("accept", hello, challenge)
+/// ```
+///
+/// The dialler proves itself first, so an unknown peer only gets random bytes. Both proofs contain both
+/// nonces, so a recorded handshake cannot be replayed. The labels keep one side's proof from being sent back
+/// as the other's. Each direction's checksum seed is derived from the same transcript. Pure.
+final class Handshake {
+    static final int NONCE_BYTES = 32;
+    static final int PROOF_BYTES = 32;
+    /// The oldest and the newest protocol version of this build.
+    static final int VERSION = 1;
+    /// Said instead by a node that is no member and asks to become one. Earlier builds refuse it.
+    static final int VISIT = 2;
+
+    private static final int MAGIC = 0x54724a74; // TrJt
+
+    private Handshake() {}
+
+    /// First message: who wants to talk to whom, in which cluster.
+    @SuppressWarnings("ArrayRecordComponent") // Never compared, and nobody else holds the nonce.
+    record Hello(int version, String clusterId, NodeId from, NodeId to, byte[] nonce) {
+        byte[] encoded() {
+            var cluster = clusterId.getBytes(StandardCharsets.UTF_8);
+            var source = from.name().getBytes(StandardCharsets.UTF_8);
+            var target = to.name().getBytes(StandardCharsets.UTF_8);
+            var buffer = ByteBuffer.allocate(4 + 4 + 6 + cluster.length + source.length + target.length + NONCE_BYTES);
+            buffer.putInt(MAGIC).putInt(version);
+            for (var name : new byte[][] {cluster, source, target}) {
+                buffer.putShort((short) name.length).put(name);
+            }
+            return buffer.put(nonce).array();
+        }
+
+        /// Empty if the bytes are no valid hello.
+        static Optional<Hello> decode(byte[] bytes) {
+            var buffer = ByteBuffer.wrap(bytes);
+            try {
+                if (buffer.getInt() != MAGIC) return Optional.empty();
+                int version = buffer.getInt();
+                var cluster = name(buffer);
+                var source = name(buffer);
+                var target = name(buffer);
+                if (buffer.remaining() != NONCE_BYTES) return Optional.empty();
+                var nonce = new byte[NONCE_BYTES];
+                buffer.get(nonce);
+                return Optional.of(new Hello(version, cluster, new NodeId(source), new NodeId(target), nonce));
+            } catch (BufferUnderflowException e) {
+                return Optional.empty();
+            }
+        }
+
+        private static String name(ByteBuffer buffer) {
+            int length = Short.toUnsignedInt(buffer.getShort());
+            if (length > buffer.remaining()) throw new BufferUnderflowException();
+            var bytes = new byte[length];
+            buffer.get(bytes);
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+    }
+
+    static byte[] dialProof(ClusterSecret secret, byte[] hello, byte[] challenge) {
+        return secret.proof("trijet member dial", hello, challenge);
+    }
+
+    static byte[] acceptProof(ClusterSecret secret, byte[] hello, byte[] challenge) {
+        return secret.proof("trijet member accept", hello, challenge);
+    }
+
+    /// First value of the checksums of one direction, so that bytes of another connection or direction are not
+    /// accepted.
+    static long checksumSeed(ClusterSecret secret, boolean fromDialler, byte[] hello, byte[] challenge) {
+        var label = fromDialler ? "trijet checksum dialler" : "trijet checksum acceptor";
+        return ByteBuffer.wrap(secret.proof(label, hello, challenge)).getLong();
+    }
+
+    /// Why `hello` is refused; empty if it is accepted. Its claims are not proven yet.
+    static Optional<String> refusal(Hello hello, String clusterId, NodeId self) {
+        if (hello.version() != VERSION && hello.version() != VISIT) {
+            return Optional.of("speaks member protocol " + hello.version() + ", this node speaks " + VERSION);
+        }
+        if (!hello.clusterId().equals(clusterId)) {
+            return Optional.of("belongs to cluster id " + hello.clusterId() + ", this node to " + clusterId);
+        }
+        if (!hello.to().equals(self)) {
+            return Optional.of("looks for node " + hello.to() + ", this is " + self);
+        }
+        return Optional.empty();
+    }
+}

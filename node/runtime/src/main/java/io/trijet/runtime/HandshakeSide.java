@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import io.trijet.environment.NodeId;
+import io.trijet.runtime.Handshake.Hello;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// State machine for one side of a handshake: takes messages and returns the next step. Pure; the nonces are
+/// passed in.
+abstract sealed class HandshakeSide {
+    /// Next step after a message.
+    @SuppressWarnings("ArrayRecordComponent") // Bytes for the wire, never compared.
+    sealed interface Step {
+        record Answer(byte[] bytes) implements Step {}
+
+        /// The peer has proven its identity. `last` must still be sent, if present.
+        record Established(NodeId peer, Optional<byte[]> last, long sendSeed, long receiveSeed) implements Step {}
+
+        /// Close the connection without an answer.
+        record Refused(String why) implements Step {}
+    }
+
+    final ClusterSecret secret;
+    final byte[] nonce;
+    private final Supplier<byte[]> binding;
+
+    /// `binding` is asked after the peer's first message: bytes that only the ends of this connection know, or none
+    /// in plain text. They are part of both proofs.
+    private HandshakeSide(ClusterSecret secret, byte[] nonce, Supplier<byte[]> binding) {
+        this.secret = secret;
+        this.nonce = nonce;
+        this.binding = binding;
+    }
+
+    final byte[] bound(byte[] challenge) {
+        var extra = binding.get();
+        var both = Arrays.copyOf(challenge, challenge.length + extra.length);
+        System.arraycopy(extra, 0, both, challenge.length, extra.length);
+        return both;
+    }
+
+    abstract Step step(byte[] message);
+
+    /// Whether the dialler is no member, and only asks to become one.
+    abstract boolean isVisit();
+
+    /// The side that opened the connection.
+    static final class Dialler extends HandshakeSide {
+        private final Hello hello;
+        /// Null until the acceptor has sent it.
+        private byte @Nullable [] challenge;
+
+        Dialler(
+                ClusterSecret secret,
+                byte[] nonce,
+                Supplier<byte[]> binding,
+                String clusterId,
+                NodeId self,
+                NodeId peer) {
+            this(secret, nonce, binding, new Hello(Handshake.VERSION, clusterId, self, peer, nonce));
+        }
+
+        /// `hello` has the same nonce.
+        Dialler(ClusterSecret secret, byte[] nonce, Supplier<byte[]> binding, Hello hello) {
+            super(secret, nonce, binding);
+            this.hello = hello;
+        }
+
+        @Override
+        boolean isVisit() {
+            return hello.version() == Handshake.VISIT;
+        }
+
+        byte[] hello() {
+            return hello.encoded();
+        }
+
+        @Override
+        Step step(byte[] message) {
+            var known = challenge;
+            if (known == null) {
+                if (message.length != Handshake.NONCE_BYTES)
+                    return new Step.Refused("its challenge has a wrong length");
+                challenge = bound(message);
+                return new Step.Answer(Handshake.dialProof(secret, hello(), challenge));
+            }
+            boolean proven = ClusterSecret.same(message, Handshake.acceptProof(secret, hello(), known));
+            if (!proven) return new Step.Refused("could not prove that it knows the secret");
+            return new Step.Established(
+                    hello.to(),
+                    Optional.empty(),
+                    Handshake.checksumSeed(secret, true, hello(), known),
+                    Handshake.checksumSeed(secret, false, hello(), known));
+        }
+    }
+
+    /// The side that accepted the connection.
+    static final class Acceptor extends HandshakeSide {
+        private final String clusterId;
+        private final NodeId self;
+        private final Predicate<NodeId> mayDial;
+        /// Null until the dialler has sent it.
+        private @Nullable Hello hello;
+
+        /// `mayDial` tells which members are expected to connect.
+        Acceptor(
+                ClusterSecret secret,
+                byte[] nonce,
+                Supplier<byte[]> binding,
+                String clusterId,
+                NodeId self,
+                Predicate<NodeId> mayDial) {
+            super(secret, nonce, binding);
+            this.clusterId = clusterId;
+            this.self = self;
+            this.mayDial = mayDial;
+        }
+
+        @Override
+        boolean isVisit() {
+            var known = hello;
+            return known != null && known.version() == Handshake.VISIT;
+        }
+
+        @Override
+        Step step(byte[] message) {
+            var known = hello;
+            return known == null ? greeted(message) : proven(known, message);
+        }
+
+        private Step greeted(byte[] message) {
+            var decoded = Hello.decode(message);
+            if (decoded.isEmpty()) return new Step.Refused("does not speak the member protocol");
+            var refusal = Handshake.refusal(decoded.get(), clusterId, self);
+            if (refusal.isPresent()) return new Step.Refused(refusal.get());
+            var from = decoded.get().from();
+            boolean isVisit = decoded.get().version() == Handshake.VISIT;
+            if (!isVisit && !mayDial.test(from))
+                return new Step.Refused("says it is " + from + ", which is not to connect here");
+            hello = decoded.get();
+            return new Step.Answer(Arrays.copyOf(nonce, nonce.length));
+        }
+
+        private Step proven(Hello known, byte[] message) {
+            var transcript = known.encoded();
+            var challenge = bound(nonce);
+            if (!ClusterSecret.same(message, Handshake.dialProof(secret, transcript, challenge))) {
+                return new Step.Refused("says it is " + known.from() + " but could not prove that it knows the secret");
+            }
+            return new Step.Established(
+                    known.from(),
+                    Optional.of(Handshake.acceptProof(secret, transcript, challenge)),
+                    Handshake.checksumSeed(secret, false, transcript, challenge),
+                    Handshake.checksumSeed(secret, true, transcript, challenge));
+        }
+    }
+}

@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.util.concurrent.Future;
+import io.trijet.environment.NodeId;
+import io.trijet.runtime.HandshakeSide.Step;
+import io.trijet.runtime.MemberFrame.BadFrameException;
+import io.trijet.runtime.MemberFrame.Checksums;
+import io.trijet.runtime.MemberFrame.Received;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// One TCP connection between two members: first the handshake, then frames in both directions.
+///
+/// Owned by the network's loop. Until the handshake is done it accepts only short messages, for a short time,
+/// and delivers nothing. Any error closes it; the side that dialled dials again.
+final class MemberConnection extends ByteToMessageDecoder {
+    /// Callbacks to the network, on the loop.
+    interface Owner {
+        void established(MemberConnection connection, NodeId peer);
+
+        void received(MemberConnection connection, NodeId peer, Received message);
+
+        /// Called once. `peer` is null if it never authenticated.
+        void closed(MemberConnection connection, @Nullable NodeId peer);
+
+        /// The connection is about to be closed because of invalid data; `proven` is the peer if it had
+        /// authenticated.
+        void refused(MemberConnection connection, boolean proven, String why);
+
+        /// The connection is about to be closed because nothing arrived for too long.
+        void silent(MemberConnection connection);
+    }
+
+    /// How many times longer a silent member is kept where the kernel detects dead machines: such a member
+    /// usually lacks a processor. Longer than an election waits for a silent leader.
+    private static final int STARVATION_FACTOR = 3;
+
+    private final HandshakeSide side;
+    private final MemberLimits limits;
+    private final Owner owner;
+    private final EventLoops loops;
+    private final MemberSilence silence;
+    /// The next four are null until the channel is active, or the handshake is done.
+    private @Nullable ChannelHandlerContext context;
+    private @Nullable SocketWriter outbox;
+    private @Nullable Future<?> deadline;
+    private @Nullable Streams streams;
+
+    /// State that exists once the peer is known.
+    private record Streams(NodeId peer, Checksums sending, Checksums receiving) {}
+
+    MemberConnection(HandshakeSide side, MemberLimits limits, EventLoops loops, Owner owner) {
+        this.side = side;
+        this.limits = limits;
+        this.loops = loops;
+        this.owner = owner;
+        this.silence = new MemberSilence(
+                loops.isEpoll() ? limits.silence().multipliedBy(STARVATION_FACTOR) : limits.silence(),
+                () -> send(MemberSilence.channel(), MemorySegment.NULL, MemorySegment.NULL),
+                this::endSilent);
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext ctx) {
+        context = ctx;
+        outbox = loops.outbox(ctx.channel());
+        long millis = limits.handshakeDeadline().toMillis();
+        deadline = ctx.executor()
+                .schedule(() -> refuse("no handshake within " + millis + " ms"), millis, TimeUnit.MILLISECONDS);
+        if (side instanceof HandshakeSide.Dialler dialler) sendHandshake(ctx, dialler.hello());
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
+        silence.heard();
+        super.channelRead(ctx, message);
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+        if (in.readableBytes() < MemberFrame.LENGTH_BYTES) return;
+        int length = in.getInt(in.readerIndex());
+        int limit = streams == null ? limits.handshakeBytes() : limits.frameBytes();
+        if (length <= 0 || length > limit) {
+            in.skipBytes(in.readableBytes());
+            refuse("sent a frame of length " + length + ", allowed are 1 to " + limit);
+        } else if (in.readableBytes() - MemberFrame.LENGTH_BYTES >= length) {
+            var frame = in.skipBytes(MemberFrame.LENGTH_BYTES).readSlice(length);
+            if (ctx.channel().isActive()) handle(ctx, frame);
+        } else if (streams != null) {
+            // A proven member sends what it announces: the buffer grows once, not with each part that arrives.
+            in.ensureWritable(MemberFrame.LENGTH_BYTES + length - in.readableBytes());
+        }
+    }
+
+    private void handle(ChannelHandlerContext ctx, ByteBuf frame) {
+        var known = streams;
+        if (known == null) {
+            var message = new byte[frame.readableBytes()];
+            frame.readBytes(message);
+            shake(ctx, message);
+            return;
+        }
+        try {
+            var message = MemberFrame.read(frame, known.receiving());
+            if (message.channel().equals(MemberSilence.CHANNEL)) silence.expect();
+            else owner.received(this, known.peer(), message);
+        } catch (BadFrameException e) {
+            refuse("sent a bad frame: " + e.getMessage());
+        }
+    }
+
+    private void shake(ChannelHandlerContext ctx, byte[] message) {
+        switch (side.step(message)) {
+            case Step.Answer(var bytes) -> sendHandshake(ctx, bytes);
+            case Step.Refused(var why) -> refuse(why);
+            case Step.Established established -> {
+                established.last().ifPresent(last -> sendHandshake(ctx, last));
+                if (deadline != null) deadline.cancel(false);
+                streams = new Streams(
+                        established.peer(),
+                        new Checksums(established.sendSeed()),
+                        new Checksums(established.receiveSeed()));
+                owner.established(this, established.peer());
+                silence.begin(ctx);
+            }
+        }
+    }
+
+    private static void sendHandshake(ChannelHandlerContext ctx, byte[] message) {
+        var buffer = ctx.alloc().ioBuffer(MemberFrame.LENGTH_BYTES + message.length);
+        var _ = ctx.writeAndFlush(buffer.writeInt(message.length).writeBytes(message));
+    }
+
+    /// Adds a message to be sent at the end of the pass. False if it was dropped.
+    boolean send(byte[] channel, MemorySegment head, MemorySegment body) {
+        var known = streams;
+        var box = outbox;
+        if (known == null || box == null || box.isClosed()) return false;
+        long size = MemberFrame.size(channel, head.byteSize() + body.byteSize());
+        boolean fits = size <= limits.frameBytes() && box.queuedBytes() + size <= limits.outboundBytes();
+        if (!fits) return false;
+        MemberFrame.write(box.room((int) size), known.sending(), channel, head, body);
+        return true;
+    }
+
+    long queuedBytes() {
+        var box = outbox;
+        return box == null ? 0 : box.queuedBytes();
+    }
+
+    /// Whether one end is no member and only asks to become one.
+    boolean isVisit() {
+        return side.isVisit();
+    }
+
+    Object remote() {
+        return context == null ? "unknown" : context.channel().remoteAddress();
+    }
+
+    /// Closes it after everything that was sent.
+    void end() {
+        var box = outbox;
+        if (box != null && !box.isClosed()) box.writeAll();
+        close();
+    }
+
+    void close() {
+        var opened = context;
+        if (opened == null) return;
+        var _ = opened.close();
+    }
+
+    private void endSilent() {
+        owner.silent(this);
+        close();
+    }
+
+    private void refuse(String why) {
+        owner.refused(this, streams != null, why);
+        close();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) throws Exception {
+        super.channelInactive(ctx);
+        if (deadline != null) deadline.cancel(false);
+        silence.end();
+        owner.closed(this, streams == null ? null : streams.peer());
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        // A killed process shows up as a reset; `closed` reports that.
+        if (!(cause instanceof IOException)) owner.refused(this, streams != null, cause.toString());
+        var _ = ctx.close();
+    }
+}

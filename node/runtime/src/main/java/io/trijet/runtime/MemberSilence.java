@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.util.concurrent.Future;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Keep-alive of member connections, which detects a silent member independently of the platform's TCP: each
+/// end sends an empty message on a separate channel several times within the allowed silence.
+///
+/// The first such message tells that the other end sends them too. An older version does not, and ignores the
+/// ones that it gets; its silence means nothing. Owned by the connection's loop.
+final class MemberSilence {
+    static final String CHANNEL = "alive";
+
+    private static final int KEEP_ALIVES = 4;
+
+    private final Duration limit;
+    private final Runnable sendKeepAlive;
+    private final Runnable whenSilent;
+    private boolean isExpected;
+    private boolean hasHeard;
+    private int silentKeepAlives;
+    private @Nullable Future<?> keepAlives;
+
+    MemberSilence(Duration limit, Runnable sendKeepAlive, Runnable whenSilent) {
+        this.limit = limit;
+        this.sendKeepAlive = sendKeepAlive;
+        this.whenSilent = whenSilent;
+    }
+
+    static byte[] channel() {
+        return CHANNEL.getBytes(StandardCharsets.UTF_8);
+    }
+
+    void begin(ChannelHandlerContext context) {
+        sendKeepAlive.run();
+        long nanos = limit.toNanos() / KEEP_ALIVES;
+        // A delay and not a rate: after a pause of this process one message is late, and the received bytes
+        // are read next.
+        keepAlives = context.executor().scheduleWithFixedDelay(this::keepAlive, nanos, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /// Some bytes arrived.
+    void heard() {
+        hasHeard = true;
+    }
+
+    /// The other end sends keep-alives.
+    void expect() {
+        isExpected = true;
+    }
+
+    private void keepAlive() {
+        if (!isExpected) return;
+        silentKeepAlives = hasHeard ? 0 : silentKeepAlives + 1;
+        hasHeard = false;
+        if (silentKeepAlives < KEEP_ALIVES) sendKeepAlive.run();
+        else whenSilent.run();
+    }
+
+    void end() {
+        if (keepAlives != null) keepAlives.cancel(false);
+    }
+}

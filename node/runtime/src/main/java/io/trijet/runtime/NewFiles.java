@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+
+/// Owner and permissions of files that are created in a directory.
+/// They have messages in them, so only the directory's owner and its group may read them.
+///
+/// What root creates belongs to the directory's owner: a data directory that root formats is that of the service,
+/// which runs as another user.
+public final class NewFiles {
+    /// The permissions of a new file.
+    static final FileAttribute<Set<PosixFilePermission>> CLOSED =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----"));
+
+    private static final FileAttribute<Set<PosixFilePermission>> CLOSED_DIRECTORY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---"));
+    private static final Set<PosixFilePermission> OTHERS = Set.of(
+            PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE, PosixFilePermission.OTHERS_EXECUTE);
+
+    private static final Integer ROOT = 0;
+
+    /// Numbers, because a user need not have a name.
+    private record Owner(Object user, Object group) {
+        static Owner of(Path file) throws IOException {
+            return new Owner(Files.getAttribute(file, "unix:uid"), Files.getAttribute(file, "unix:gid"));
+        }
+    }
+
+    /// Empty if files belong to the right user by themselves.
+    private final Optional<Owner> heir;
+
+    private NewFiles(Optional<Owner> heir) {
+        this.heir = heir;
+    }
+
+    /// For the files of a directory that exists.
+    public static NewFiles in(Path directory) throws IOException {
+        if (!"root".equals(System.getProperty("user.name"))) return new NewFiles(Optional.empty());
+        return new NewFiles(
+                Optional.of(Owner.of(directory)).filter(owner -> !owner.user().equals(ROOT)));
+    }
+
+    /// To be called for each file that was created.
+    public void give(Path file) throws IOException {
+        if (heir.isEmpty()) return;
+        Files.setAttribute(file, "unix:gid", heir.get().group());
+        Files.setAttribute(file, "unix:uid", heir.get().user());
+    }
+
+    /// Creates a directory, and those above it that are missing.
+    static void createDirectories(Path directory) throws IOException {
+        var parent = directory.getParent();
+        if (parent == null || Files.isDirectory(directory)) return;
+        createDirectories(parent);
+        Files.createDirectory(directory, CLOSED_DIRECTORY);
+        in(parent).give(directory);
+    }
+
+    /// Keeps other users out of a directory that is there. One that belongs to somebody else stays as it is.
+    static void close(Path directory) throws IOException {
+        var permissions = EnumSet.noneOf(PosixFilePermission.class);
+        permissions.addAll(Files.getPosixFilePermissions(directory));
+        if (!permissions.removeAll(OTHERS)) return;
+        try {
+            Files.setPosixFilePermissions(directory, permissions);
+        } catch (FileSystemException _) {
+            // Only its owner may.
+        }
+    }
+}

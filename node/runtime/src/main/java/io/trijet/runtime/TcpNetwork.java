@@ -1,0 +1,396 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.SingleThreadEventLoop;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.trijet.environment.Address;
+import io.trijet.environment.Clock;
+import io.trijet.environment.Lane;
+import io.trijet.environment.Meter;
+import io.trijet.environment.Network;
+import io.trijet.environment.NodeId;
+import io.trijet.runtime.HandshakeSide.Acceptor;
+import io.trijet.runtime.HandshakeSide.Dialler;
+import io.trijet.runtime.MemberFrame.Received;
+import io.trijet.runtime.metrics.ServerMetric;
+import io.trijet.runtime.text.RefusalLog;
+import io.trijet.runtime.tls.ChannelBinding;
+import io.trijet.runtime.tls.PortTls;
+import io.trijet.runtime.tls.TlsMode;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The network between members: one TCP connection per pair, dialled by the member whose name sorts first.
+///
+/// Links, handshakes and frames are owned by one event loop; the methods of `Network` are thread-safe. A message is
+/// delivered unchanged or lost, and only authenticated members can send one. If a member connects again, its new
+/// connection replaces the old one after authentication.
+public final class TcpNetwork implements Network, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TcpNetwork.class);
+    private static final int CONNECT_MILLIS = 1_000;
+    private final EventLoops loops;
+    private final SingleThreadEventLoop loop;
+    private final MemberAddresses addresses;
+    private final PortTls tls;
+    private final ClusterSecret secret;
+    private final MemberLimits limits;
+    private final Meter meter;
+    private final RefusalLog refusals;
+    private final SecureRandom random = new SecureRandom();
+    /// Changed on the loop.
+    private final Map<NodeId, MemberLink> links = new ConcurrentSkipListMap<>();
+    private final ChannelReceivers receivers;
+    private final Visits visits;
+    private int unproven;
+    private boolean closed;
+    private boolean dials;
+    private boolean isOpen;
+    private @Nullable Channel server;
+
+    public TcpNetwork(
+            EventLoops loops, MemberAddresses addresses, PortTls tls, MemberLimits limits, Clock clock, Meter meter) {
+        this.loops = loops;
+        this.loop = loops.first();
+        this.addresses = addresses;
+        this.tls = tls;
+        this.secret = addresses.secret().orElseGet(ClusterSecret::none);
+        this.limits = limits;
+        this.meter = meter;
+        this.refusals = new RefusalLog(LOG, clock);
+        this.receivers = new ChannelReceivers(meter);
+        this.visits = new Visits(addresses, limits);
+        addresses.members().forEach((node, address) -> {
+            if (!node.equals(addresses.self())) links.put(node, new MemberLink(node, address, limits));
+        });
+    }
+
+    /// Binds the port and returns the bound address (the port may have been 0).
+    public Address listen() throws IOException {
+        var listen = addresses.listen();
+        var bind = new ServerBootstrap()
+                .group(loop, loop)
+                .channel(loops.serverChannel())
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childHandler(initializer(this::accept))
+                .bind(listen.host(), listen.port())
+                .awaitUninterruptibly();
+        if (!bind.isSuccess()) {
+            var why = bind.cause().getMessage();
+            throw new IOException("cannot listen for members on " + listen + " (member-listen): " + why, bind.cause());
+        }
+        server = bind.channel();
+        return new Address(listen.host(), ((InetSocketAddress) server.localAddress()).getPort());
+    }
+
+    /// Starts to connect to the members that this one dials. Idempotent.
+    public void dial() {
+        loop.execute(() -> {
+            if (!dials) links.values().stream().filter(this::dials).forEach(this::resolve);
+            dials = true;
+        });
+    }
+
+    /// While it is open, whoever knows the secret may connect under any name: a node that is to join a cluster may be
+    /// configured for nodes that have left it since.
+    public void open(boolean toAll) {
+        loop.execute(() -> isOpen = toAll);
+    }
+
+    /// Whether this node, which is no member, asks the configured ones to take it in: on connections of their own,
+    /// whose only channel is `JOINING`.
+    public void visit(boolean asks) {
+        loop.execute(() -> {
+            if (asks) visits.begin().forEach(this::resolve);
+            else visits.end();
+        });
+    }
+
+    private boolean dials(MemberLink link) {
+        return addresses.self().compareTo(link.peer) < 0;
+    }
+
+    @Override
+    public void send(NodeId to, String channel, MemorySegment head, MemorySegment body) {
+        var link = channel.equals(JOINING) ? visits.find(to) : links.get(to);
+        if (link == null) { // It left the cluster, or has not come yet.
+            meter.add(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
+            return;
+        }
+        var name = channel.getBytes(StandardCharsets.UTF_8);
+        assert name.length <= MemberFrame.LONGEST_CHANNEL : "channel name too long: " + channel;
+        if (loop.inEventLoop()) {
+            sendHere(link, name, head, body);
+        } else {
+            var message = ChannelReceivers.copyOf(head, body);
+            loop.execute(() -> sendHere(link, name, message, MemorySegment.NULL));
+        }
+    }
+
+    private void sendHere(MemberLink link, byte[] channel, MemorySegment head, MemorySegment body) {
+        var up = link.connection;
+        if (up != null && up.send(channel, head, body)) {
+            meter.add(ServerMetric.MEMBER_BYTES_SENT, head.byteSize() + body.byteSize());
+        } else {
+            meter.add(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
+        }
+    }
+
+    @Override
+    public void onReceive(String channel, Lane lane, Receiver receiver) {
+        receivers.add(channel, lane, receiver);
+        loop.execute(() -> {
+            for (var link : links.values()) {
+                if (link.connection != null) EventLoops.deliver(lane, () -> receiver.connected(link.peer));
+            }
+        });
+    }
+
+    @Override
+    public long queuedBytes(NodeId to) {
+        var link = links.get(to);
+        return link == null ? 0 : link.queuedBytes();
+    }
+
+    /// A configured address counts, not this one: the machine may have moved since.
+    @Override
+    public void admit(NodeId member, Address address) {
+        loop.execute(() -> {
+            if (member.equals(addresses.self()) || links.containsKey(member)) return;
+            var link = new MemberLink(member, address, limits);
+            links.put(member, link);
+            if (dials && dials(link)) resolve(link);
+        });
+    }
+
+    @Override
+    public void dismiss(NodeId member) {
+        loop.execute(() -> {
+            var link = links.remove(member);
+            if (link == null) return;
+            var up = link.connection;
+            if (up == null) return;
+            down(link, up);
+            up.end();
+        });
+    }
+
+    private boolean isMember(MemberLink link) {
+        return links.get(link.peer) == link || visits.find(link.peer) == link;
+    }
+
+    /// Host names are resolved on another thread: a slow answer must not block the loop.
+    private void resolve(MemberLink link) {
+        Thread.ofVirtual().name("resolve-" + link.peer).start(() -> {
+            try {
+                var address = InetAddress.getByName(link.address.host());
+                loop.execute(() -> connect(link, new InetSocketAddress(address, link.address.port())));
+            } catch (UnknownHostException e) {
+                refusals.refused("member not found node=" + link.peer, link.address, "unknown host");
+                loop.execute(() -> dialLater(link));
+            }
+        });
+    }
+
+    private void connect(MemberLink link, InetSocketAddress address) {
+        if (closed || !isMember(link)) return;
+        var bootstrap = new Bootstrap()
+                .group(loop)
+                .channel(loops.clientChannel())
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_KEEPALIVE, true)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .handler(initializer(channel -> dialled(channel, link)));
+        bootstrap.connect(address).addListener(done -> {
+            if (!done.isSuccess()) dialLater(link);
+        });
+    }
+
+    private void dialled(Channel channel, MemberLink link) {
+        if (link.usesTls(tls.mode())) tls.dial(channel);
+        var nonce = nonce();
+        int version = visits.find(link.peer) == link ? Handshake.VISIT : Handshake.VERSION;
+        var hello = new Handshake.Hello(version, addresses.clusterId(), addresses.self(), link.peer, nonce);
+        var side = new Dialler(secret, nonce, () -> ChannelBinding.of(channel), hello);
+        channel.pipeline().addLast(new MemberConnection(side, limits, loops, new Owner(link)));
+    }
+
+    private void dialLater(MemberLink link) {
+        if (closed || !isMember(link)) return;
+        long millis = link.nextPause(random.nextDouble()).toMillis();
+        var _ = loop.schedule(() -> resolve(link), millis, TimeUnit.MILLISECONDS);
+    }
+
+    private void accept(Channel channel) {
+        if (unproven >= limits.unproven()) {
+            meter.add(ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
+            refusals.refused("member connection refused", channel.remoteAddress(), "too many unproven connections");
+            var _ = channel.close();
+            return;
+        }
+        unproven++;
+        tls.accept(channel, () -> plain(channel));
+        var side = new Acceptor(
+                secret,
+                nonce(),
+                () -> ChannelBinding.of(channel),
+                addresses.clusterId(),
+                addresses.self(),
+                this::mayDial);
+        channel.pipeline().addLast(new MemberConnection(side, limits, loops, new Owner(null)));
+    }
+
+    private void plain(Channel channel) {
+        if (tls.mode() == TlsMode.PERMISSIVE) return;
+        meter.add(ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
+        refusals.refused(
+                "member connection refused", channel.remoteAddress(), "in plain text, and member-tls = enforcing");
+    }
+
+    private boolean mayDial(NodeId node) {
+        var link = links.get(node);
+        return link == null ? isOpen : !dials(link);
+    }
+
+    private byte[] nonce() {
+        var nonce = new byte[Handshake.NONCE_BYTES];
+        random.nextBytes(nonce);
+        return nonce;
+    }
+
+    private ChannelInitializer<Channel> initializer(Consumer<Channel> begin) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                // Detects a dead peer sooner than `MemberSilence` if sent bytes are not even acknowledged.
+                if (loops.isEpoll()) {
+                    channel.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, (int)
+                            limits.silence().toMillis());
+                    channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, 1);
+                    channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, 1);
+                }
+                begin.accept(channel);
+            }
+        };
+    }
+
+    /// Handles events of one connection, on the loop.
+    private final class Owner implements MemberConnection.Owner {
+        /// The link for which it was dialled; null if it was accepted.
+        private final @Nullable MemberLink dialled;
+
+        Owner(@Nullable MemberLink dialled) {
+            this.dialled = dialled;
+        }
+
+        @Override
+        public void established(MemberConnection connection, NodeId peer) {
+            if (dialled == null) unproven--;
+            if (connection.isVisit()) {
+                boolean isOver = dialled != null && !isMember(dialled);
+                if (isOver) connection.close();
+                else visits.established(connection, peer);
+                return;
+            }
+            // Nobody ever dials one that came so.
+            if (isOpen) links.putIfAbsent(peer, new MemberLink(peer, addresses.listen(), limits));
+            var link = links.get(peer);
+            if (link == null) connection.close(); // It was dismissed during the handshake.
+            else up(link, connection);
+        }
+
+        @Override
+        public void received(MemberConnection connection, NodeId peer, Received message) {
+            boolean isHeard = !connection.isVisit() || message.channel().equals(JOINING);
+            if (isHeard) {
+                receivers.deliver(peer, message);
+                return;
+            }
+            refused(connection, true, peer + " is no member, and spoke on channel " + message.channel());
+            connection.close();
+        }
+
+        @Override
+        public void closed(MemberConnection connection, @Nullable NodeId peer) {
+            if (dialled == null && peer == null) unproven--;
+            var link = peer == null || connection.isVisit() ? null : links.get(peer);
+            if (link != null) down(link, connection);
+            if (peer != null && connection.isVisit()) visits.closed(connection, peer);
+            if (dialled != null) dialLater(dialled);
+        }
+
+        @Override
+        public void refused(MemberConnection connection, boolean proven, String why) {
+            meter.add(proven ? ServerMetric.MEMBER_FRAMES_REFUSED : ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
+            refusals.refused("member connection refused", connection.remote(), why);
+        }
+
+        @Override
+        public void silent(MemberConnection connection) {
+            meter.add(ServerMetric.MEMBER_CONNECTIONS_SILENT, 1);
+            LOG.info("member sends nothing any more, closing its connection remote={}", connection.remote());
+        }
+    }
+
+    private void up(MemberLink link, MemberConnection connection) {
+        var old = link.connection;
+        link.connection = connection;
+        link.reached();
+        if (old != null) {
+            meter.add(ServerMetric.MEMBER_CONNECTIONS_REPLACED, 1);
+            old.close();
+            receivers.tell(receiver -> receiver.lost(link.peer));
+        }
+        connected("member connected", link);
+        receivers.tell(receiver -> receiver.connected(link.peer));
+    }
+
+    private void down(MemberLink link, MemberConnection connection) {
+        if (link.connection != connection) return; // It was replaced, which has been told.
+        link.connection = null;
+        connected("member lost", link);
+        receivers.tell(receiver -> receiver.lost(link.peer));
+    }
+
+    private void connected(String what, MemberLink link) {
+        long count =
+                links.values().stream().filter(each -> each.connection != null).count();
+        meter.set(ServerMetric.MEMBER_CONNECTIONS, count);
+        if (!closed) LOG.info("{} node={} member={} connected={}", what, addresses.self(), link.peer, count);
+    }
+
+    /// Closes all connections; the other members notice at once.
+    @Override
+    public void close() {
+        if (loop.isShuttingDown()) return;
+        if (server != null) server.close().awaitUninterruptibly();
+        loop.submit(this::closeLinks).awaitUninterruptibly();
+    }
+
+    private void closeLinks() {
+        closed = true;
+        for (var link : links.values()) {
+            var up = link.connection;
+            if (up != null) up.close();
+        }
+        visits.end();
+    }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.archive;
+
+import io.trijet.environment.ObjectStorage.Content;
+import java.io.IOException;
+
+/// Objects as `ObjectStorage` has them, for callers that wait. Any thread.
+///
+/// An `IOException` has a message for people, which names no secret.
+interface Store extends AutoCloseable {
+    /// The place, as in the configuration.
+    String place();
+
+    /// Returns the object's size once all of it is stored, and was compared with the content.
+    long put(String name, Content content) throws IOException;
+
+    /// Fewer bytes if the object ends before.
+    byte[] get(String name, long position, int bytes) throws IOException;
+
+    void delete(String name) throws IOException;
+
+    @Override
+    void close();
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.tls;
+
+import io.trijet.api.PemFile;
+import io.trijet.api.PrivateKeyFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The files of a certificate, all PEM: the certificate with those that lead to its issuer, its private key, the
+/// key's password, and the issuers whose client certificates are accepted.
+public record CertificateFiles(Path certificate, Path key, Optional<Path> password, Optional<Path> trust) {
+    /// Reads and checks them. The exception says in a sentence which file is wrong, and what to do.
+    NodeCertificate read() throws IOException {
+        var secret = password.isPresent() ? Optional.of(secret(password.get())) : Optional.<String>empty();
+        var issuers = trust.isPresent() ? PemFile.read(trust.get()).certificates() : List.<X509Certificate>of();
+        var chain = PemFile.read(certificate).chain();
+        return new NodeCertificate(PrivateKeyFile.read(key, secret), chain, issuers);
+    }
+
+    /// A person may have typed it in any language.
+    private static String secret(Path file) throws IOException {
+        var bytes = PemFile.read(file).text().getBytes(StandardCharsets.ISO_8859_1);
+        return new String(bytes, StandardCharsets.UTF_8).strip();
+    }
+
+    /// Changes with the content of any of the files.
+    String fingerprint() {
+        try {
+            var digest = MessageDigest.getInstance("SHA-256");
+            for (var file : Stream.of(Optional.of(certificate), Optional.of(key), password, trust)
+                    .flatMap(Optional::stream)
+                    .toList()) digest.update(Files.exists(file) ? Files.readAllBytes(file) : new byte[1]);
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (IOException e) {
+            return "unreadable: " + e.getMessage();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.tls;
+
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SSLKeyException;
+
+/// Bytes that only the two ends of one TLS connection know (RFC 9266). Whoever stands between two members has
+/// two connections with different ones, so a proof that contains them cannot be passed on.
+public final class ChannelBinding {
+    private static final String LABEL = "EXPORTER-Channel-Binding";
+    private static final int BYTES = 32;
+
+    private ChannelBinding() {}
+
+    /// Empty for a connection in plain text. Call it once the peer has sent something.
+    public static byte[] of(Channel channel) {
+        var tls = channel.pipeline().get(SslHandler.class);
+        if (tls == null) return new byte[0];
+        if (!(tls.engine().getSession() instanceof ExtendedSSLSession session))
+            throw new IllegalStateException("the platform's TLS cannot export keying material");
+        try {
+            return session.exportKeyingMaterialData(LABEL, new byte[0], BYTES);
+        } catch (SSLKeyException e) {
+            throw new IllegalStateException("TLS 1.3 always has keying material", e);
+        }
+    }
+}

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.tls;
+
+import io.helidon.common.tls.Tls;
+import io.helidon.common.tls.TlsClientAuth;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.trijet.environment.Meter;
+import io.trijet.runtime.metrics.ServerMetric;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The node's TLS. Its certificate is taken again when the files change: new connections get the new one, open
+/// ones stay. Files that do not fit are reported, and the certificate in use stays.
+public final class NodeTls implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
+    private static final Duration LOOK = Duration.ofSeconds(2);
+
+    private final TlsSettings settings;
+    private final Meter meter;
+    private final List<Consumer<Tls>> followers = new CopyOnWriteArrayList<>();
+    /// One thread: handshakes of many clients at once must not take all processors from the event loops.
+    private final ExecutorService handshakes = Executors.newSingleThreadExecutor(new DefaultThreadFactory("tls", true));
+    private final Thread watch = Thread.ofVirtual().name("tls-files").unstarted(this::watch);
+
+    /// Null if no port speaks TLS.
+    private volatile @Nullable TlsContexts contexts;
+    /// Why the files' present content is not in use.
+    private volatile Optional<String> refusal = Optional.empty();
+    private String fingerprint = "";
+    private Optional<String> told = Optional.empty();
+
+    private NodeTls(TlsSettings settings, Meter meter) {
+        this.settings = settings;
+        this.meter = meter;
+    }
+
+    /// Refuses files that cannot be used, with a sentence.
+    public static NodeTls open(TlsSettings settings, Meter meter) throws IOException {
+        var tls = new NodeTls(settings, meter);
+        if (settings.files().isEmpty()) return tls;
+        try {
+            tls.take(settings.files().get());
+        } catch (IOException e) {
+            tls.close();
+            throw e;
+        }
+        tls.tell();
+        tls.watch.start();
+        return tls;
+    }
+
+    public PortTls clients() {
+        return new PortTls(settings.clients(), () -> known().clients(), () -> known().dialling(), handshakes);
+    }
+
+    public PortTls members() {
+        return new PortTls(settings.members(), () -> known().accepting(), () -> known().dialling(), handshakes);
+    }
+
+    /// For the HTTP server; empty if it speaks plain text. `whenChanged` gets each later one.
+    public Optional<Tls> http(Consumer<Tls> whenChanged) {
+        if (!settings.http()) return Optional.empty();
+        followers.add(whenChanged);
+        return Optional.of(httpTls(known().credentials()));
+    }
+
+    /// With the certificate in use, for a port that settles its protocol itself; empty without one.
+    public Optional<SslContextBuilder> server() {
+        var used = contexts;
+        if (used == null) return Optional.empty();
+        var credentials = used.credentials();
+        return Optional.of(SslContextBuilder.forServer(credentials.key(), credentials.chain()));
+    }
+
+    /// What an operator has to see to; empty if all is well. Any thread.
+    public List<String> warnings() {
+        var used = contexts;
+        if (used == null) return List.of();
+        var warnings = new ArrayList<String>();
+        refusal.ifPresent(warnings::add);
+        ExpiryRule.warning(used.credentials().certificate(), Instant.now()).ifPresent(warnings::add);
+        return warnings;
+    }
+
+    private TlsContexts known() {
+        return Objects.requireNonNull(contexts, "TLS is off");
+    }
+
+    private Tls httpTls(NodeCertificate credentials) {
+        var tls = Tls.builder().privateKey(credentials.key()).privateKeyCertChain(credentials.chain());
+        var asked = settings.asked().http();
+        if (asked != ClientAuth.NONE)
+            tls.trust(credentials.issuers())
+                    // A caller's certificate names who it is, not the address it calls from.
+                    .endpointIdentificationAlgorithm(Tls.ENDPOINT_IDENTIFICATION_NONE)
+                    .clientAuth(asked == ClientAuth.REQUIRE ? TlsClientAuth.REQUIRED : TlsClientAuth.OPTIONAL);
+        return tls.build();
+    }
+
+    private void watch() {
+        var files = settings.files().orElseThrow();
+        try {
+            while (true) {
+                Thread.sleep(LOOK);
+                look(files);
+                tell();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // The node stops.
+        }
+    }
+
+    private void look(CertificateFiles files) {
+        if (files.fingerprint().equals(fingerprint)) return;
+        try {
+            take(files);
+            var credentials = known().credentials();
+            for (var follower : followers) follower.accept(httpTls(credentials));
+            LOG.info(
+                    "new TLS certificate in use subject=\"{}\" expires={}",
+                    credentials.certificate().getSubjectX500Principal(),
+                    credentials.certificate().getNotAfter().toInstant());
+        } catch (IOException | RuntimeException e) {
+            // Whatever is wrong with these files, the next ones must be noticed.
+            refusal = Optional.of("the new TLS certificate is not used, the one before stays: " + e.getMessage());
+        }
+    }
+
+    private void take(CertificateFiles files) throws IOException {
+        fingerprint = files.fingerprint();
+        contexts = TlsContexts.of(files.read(), settings.asked().clients());
+        refusal = Optional.empty();
+        var certificate = known().credentials().certificate();
+        set(ServerMetric.TLS_CERTIFICATE_EXPIRY, certificate.getNotAfter().toInstant());
+        set(ServerMetric.TLS_CERTIFICATE_RENEWAL, ExpiryRule.renewal(certificate));
+    }
+
+    private void set(ServerMetric metric, Instant time) {
+        meter.set(metric, TimeUnit.SECONDS.toNanos(time.getEpochSecond()));
+    }
+
+    /// Logs the warnings when they change.
+    private void tell() {
+        var now = warnings().isEmpty() ? Optional.<String>empty() : Optional.of(String.join("; ", warnings()));
+        if (now.isPresent() && !now.equals(told)) LOG.warn("{}", now.get());
+        told = now;
+    }
+
+    @Override
+    public void close() {
+        watch.interrupt();
+        handshakes.shutdownNow();
+    }
+}

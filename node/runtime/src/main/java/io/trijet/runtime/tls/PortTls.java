@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.tls;
+
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/// Secures the connections of one kind of port, those of clients or those of members.
+///
+/// What takes long in a handshake (signatures, key exchange) runs on `executor`, not on the event loop.
+public final class PortTls {
+    /// Plain text only, without a handler of its own.
+    public static final PortTls OFF = new PortTls(
+            TlsMode.DISABLED,
+            () -> {
+                throw new IllegalStateException("TLS is off");
+            },
+            () -> {
+                throw new IllegalStateException("TLS is off");
+            },
+            Runnable::run);
+
+    private final TlsMode mode;
+    private final Supplier<SslContext> accepting;
+    private final Supplier<SslContext> dialling;
+    private final Executor executor;
+
+    PortTls(TlsMode mode, Supplier<SslContext> accepting, Supplier<SslContext> dialling, Executor executor) {
+        this.mode = mode;
+        this.accepting = accepting;
+        this.dialling = dialling;
+        this.executor = executor;
+    }
+
+    public TlsMode mode() {
+        return mode;
+    }
+
+    /// For a connection that was accepted, before other handlers are added. `whenPlain` runs if it is in
+    /// plain text; where TLS is required it is closed then.
+    public void accept(Channel channel, Runnable whenPlain) {
+        if (mode == TlsMode.DISABLED) return;
+        boolean mayBePlain = mode == TlsMode.PERMISSIVE;
+        channel.pipeline().addLast(new TlsDetector(() -> handler(accepting, channel), mayBePlain, whenPlain));
+    }
+
+    /// For a connection that this node opens, before other handlers are added.
+    public void dial(Channel channel) {
+        channel.pipeline().addLast(handler(dialling, channel));
+    }
+
+    private SslHandler handler(Supplier<SslContext> context, Channel channel) {
+        return context.get().newHandler(channel.alloc(), executor);
+    }
+}

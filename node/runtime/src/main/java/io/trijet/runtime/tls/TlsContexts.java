@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.tls;
+
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.util.List;
+
+/// TLS contexts made from one certificate: for clients, and for both sides of connections between members.
+///
+/// Members check no certificates of each other: both prove over the secured connection that they know the
+/// cluster's secret, and the proof is bound to that very connection (`ChannelBinding`).
+record TlsContexts(NodeCertificate credentials, SslContext clients, SslContext accepting, SslContext dialling) {
+    private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
+    /// `ChannelBinding` needs it, and all members have it.
+    private static final List<String> NEWEST = List.of("TLSv1.3");
+
+    /// Refuses a certificate with which no connection comes about, with a sentence.
+    static TlsContexts of(NodeCertificate credentials, ClientAuth clientAuth) throws IOException {
+        try {
+            var clients = server(credentials, PROTOCOLS);
+            if (clientAuth != ClientAuth.NONE)
+                clients.trustManager(credentials.trust()).clientAuth(clientAuth);
+            var dialling = SslContextBuilder.forClient()
+                    .sslProvider(SslProvider.JDK)
+                    .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                    .protocols(NEWEST)
+                    .endpointIdentificationAlgorithm(null)
+                    .build();
+            var contexts = new TlsContexts(
+                    credentials, clients.build(), server(credentials, NEWEST).build(), dialling);
+            contexts.rehearse();
+            return contexts;
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException("the certificate cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private static SslContextBuilder server(NodeCertificate credentials, List<String> protocols)
+            throws GeneralSecurityException, IOException {
+        return SslContextBuilder.forServer(credentials.keys())
+                .sslProvider(SslProvider.JDK)
+                .protocols(protocols);
+    }
+
+    /// A connection in memory. It finds a key that is not the certificate's, and loads the classes that the first
+    /// real connection would otherwise load on an event loop.
+    private void rehearse() throws IOException {
+        var server = new EmbeddedChannel();
+        var client = new EmbeddedChannel();
+        SslHandler accepts = accepting.newHandler(server.alloc());
+        SslHandler dials = dialling.newHandler(client.alloc());
+        server.pipeline().addLast(accepts);
+        client.pipeline().addLast(dials);
+        try {
+            boolean isOver = false;
+            while (!isOver) {
+                boolean hasAsked = pass(client, server);
+                boolean hasAnswered = pass(server, client);
+                isOver = !hasAsked && !hasAnswered;
+            }
+            if (!dials.handshakeFuture().isSuccess()
+                    || !accepts.handshakeFuture().isSuccess())
+                throw new IOException("no connection is possible with this certificate and key");
+        } catch (RuntimeException e) {
+            throw new IOException("the key does not belong to the certificate: take both from the same place", e);
+        } finally {
+            server.finishAndReleaseAll();
+            client.finishAndReleaseAll();
+        }
+    }
+
+    private static boolean pass(EmbeddedChannel from, EmbeddedChannel to) {
+        boolean isAny = false;
+        for (Object bytes = from.readOutbound(); bytes != null; bytes = from.readOutbound()) {
+            to.writeInbound(bytes);
+            isAny = true;
+        }
+        return isAny;
+    }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.tls;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslHandler;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// First handler of a port that accepts TLS: looks at the first byte of a connection and makes room for the
+/// handler that fits.
+///
+/// RocketMQ's frames and those of members begin with a length whose first byte is far below the one of a TLS
+/// greeting.
+final class TlsDetector extends ByteToMessageDecoder {
+    private static final byte GREETING = 0x16;
+
+    private final Supplier<SslHandler> tls;
+    private final boolean mayBePlain;
+    private final Runnable whenPlain;
+
+    TlsDetector(Supplier<SslHandler> tls, boolean mayBePlain, Runnable whenPlain) {
+        this.tls = tls;
+        this.mayBePlain = mayBePlain;
+        this.whenPlain = whenPlain;
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+        if (in.getByte(in.readerIndex()) == GREETING) {
+            ctx.pipeline().replace(this, "tls", tls.get());
+            return;
+        }
+        whenPlain.run();
+        if (mayBePlain) {
+            ctx.pipeline().remove(this);
+        } else {
+            in.skipBytes(in.readableBytes());
+            var _ = ctx.close();
+        }
+    }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.tls;
+
+import io.netty.handler.ssl.ClientAuth;
+import java.util.Optional;
+
+/// TLS settings of a node: the ports that speak it, the certificate, and who has to show one of its own.
+public record TlsSettings(
+        TlsMode clients, TlsMode members, boolean http, Asked asked, Optional<CertificateFiles> files) {
+    public static final TlsSettings OFF =
+            new TlsSettings(TlsMode.DISABLED, TlsMode.DISABLED, false, Asked.NOBODY, Optional.empty());
+
+    /// Callers that are asked for a certificate. Probes and monitoring call over HTTP and rarely have one.
+    public record Asked(ClientAuth clients, ClientAuth http) {
+        public static final Asked NOBODY = new Asked(ClientAuth.NONE, ClientAuth.NONE);
+
+        private boolean isAnybody() {
+            return clients != ClientAuth.NONE || http != ClientAuth.NONE;
+        }
+    }
+
+    public TlsSettings {
+        boolean isUsed = clients != TlsMode.DISABLED || members != TlsMode.DISABLED || http;
+        if (isUsed && files.isEmpty())
+            throw new IllegalArgumentException(
+                    "TLS needs a certificate: set tls-certificate and tls-key ('trijet cert create' makes both)");
+        boolean hasTrust = files.flatMap(CertificateFiles::trust).isPresent();
+        if (asked.isAnybody() && !hasTrust)
+            throw new IllegalArgumentException(
+                    "tls-client-auth and http-tls-client-auth need tls-trust: the certificates of those who may issue"
+                            + " clients' ones");
+    }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.runtime.BlockedLoopRule.Look;
+import io.trijet.runtime.BlockedLoopRule.State;
+import io.trijet.runtime.BlockedLoopRule.Thresholds;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class BlockedLoopRuleTest {
+    private static final long STEP = Duration.ofMillis(100).toNanos();
+    private static final Thresholds THRESHOLDS = new Thresholds(Duration.ofSeconds(1), Duration.ofMillis(500));
+    private static final Look RUNS = new Look(true, false, STEP);
+    private static final Look WAITS = new Look(false, false, STEP);
+    private static final Look WANTS_PROCESSOR = new Look(false, true, STEP);
+
+    private State state = State.AT_START;
+
+    private boolean isBlockedAfter(int looks, Look look) {
+        for (int i = 0; i < looks; i++) state = BlockedLoopRule.next(state, look, THRESHOLDS);
+        return state.isBlocked();
+    }
+
+    @Test
+    void a_loop_that_waits_for_the_kernel_for_a_second_is_blocked() {
+        assertThat(isBlockedAfter(9, WAITS)).isFalse();
+        assertThat(isBlockedAfter(1, WAITS)).isTrue();
+    }
+
+    @Test
+    void one_that_runs_between_long_waits_is_not() {
+        assertThat(isBlockedAfter(9, WAITS)).isFalse();
+        assertThat(isBlockedAfter(1, RUNS)).isFalse();
+        assertThat(isBlockedAfter(9, WAITS)).isFalse();
+    }
+
+    @Test
+    void one_that_gets_no_processor_is_not_either_however_long_that_takes() {
+        assertThat(isBlockedAfter(1_000, WANTS_PROCESSOR)).isFalse();
+        assertThat(isBlockedAfter(10, WAITS)).isTrue();
+    }
+
+    @Test
+    void a_blocked_loop_runs_again_once_it_has_run_for_half_a_second_without_a_break() {
+        assertThat(isBlockedAfter(10, WAITS)).isTrue();
+        assertThat(isBlockedAfter(4, RUNS)).isTrue();
+        assertThat(isBlockedAfter(1, WANTS_PROCESSOR)).isTrue();
+        assertThat(isBlockedAfter(4, RUNS)).isTrue();
+        assertThat(isBlockedAfter(1, RUNS)).isFalse();
+    }
+
+    @Test
+    void patience_is_positive() {
+        assertThatThrownBy(() -> new Thresholds(Duration.ZERO, Duration.ofSeconds(1)))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new Thresholds(Duration.ofSeconds(1), Duration.ofNanos(-1)))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+}

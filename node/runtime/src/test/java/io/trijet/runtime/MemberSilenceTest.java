@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Silent connections between members, in virtual time.
+class MemberSilenceTest {
+    private static final long LIMIT_MILLIS = 4_000;
+
+    private final EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
+    private int sent;
+    private int silent;
+    private final MemberSilence silence =
+            new MemberSilence(Duration.ofMillis(LIMIT_MILLIS), () -> sent++, () -> silent++);
+
+    @BeforeEach
+    void begin() {
+        channel.freezeTime();
+        silence.begin(channel.pipeline().firstContext());
+    }
+
+    @AfterEach
+    void close() {
+        var _ = channel.close();
+    }
+
+    private void pass(long millis) {
+        channel.advanceTimeBy(millis, TimeUnit.MILLISECONDS);
+        channel.runScheduledPendingTasks();
+    }
+
+    @Test
+    void a_member_that_has_beaten_and_says_nothing_any_more_is_gone_after_the_limit() {
+        silence.expect();
+        silence.heard();
+        for (int i = 0; i < 4; i++) pass(1_000);
+        assertThat(silent).isZero();
+        pass(1_000);
+        assertThat(silent).isEqualTo(1);
+    }
+
+    @Test
+    void any_bytes_count() {
+        silence.expect();
+        for (int i = 0; i < 100; i++) {
+            pass(1_000);
+            if (i % 3 == 0) silence.heard();
+        }
+        assertThat(silent).isZero();
+        assertThat(sent).isEqualTo(101);
+    }
+
+    @Test
+    void an_older_version_that_never_beats_may_be_silent_and_is_sent_one_beat() {
+        for (int i = 0; i < 100; i++) pass(1_000);
+        assertThat(silent).isZero();
+        assertThat(sent).isEqualTo(1);
+    }
+
+    @Test
+    void a_pause_of_this_process_is_no_silence_of_the_other() {
+        silence.expect();
+        silence.heard();
+        pass(60_000);
+        silence.heard();
+        pass(1_000);
+        assertThat(silent).isZero();
+    }
+}

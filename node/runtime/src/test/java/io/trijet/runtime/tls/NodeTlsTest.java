@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.handler.ssl.ClientAuth;
+import io.trijet.runtime.metrics.CountingMeter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class NodeTlsTest {
+    @TempDir
+    private Path directory;
+
+    private CertificateFiles copyOf(CertificateFiles files) throws IOException {
+        var copy = new CertificateFiles(
+                directory.resolve("node.pem"), directory.resolve("node-key.pem"), Optional.empty(), files.trust());
+        replace(files.certificate(), copy.certificate());
+        replace(files.key(), copy.key());
+        return copy;
+    }
+
+    private static void replace(Path with, Path what) throws IOException {
+        Files.copy(with, what, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static TlsSettings settings(CertificateFiles files) {
+        return new TlsSettings(
+                TlsMode.PERMISSIVE, TlsMode.DISABLED, true, TlsSettings.Asked.NOBODY, Optional.of(files));
+    }
+
+    @Test
+    void new_files_are_taken_while_it_runs_and_unfit_ones_are_not() throws IOException {
+        var files = copyOf(TestCertificates.NODE);
+        var other = TestCertificates.issue("other", List.of("localhost"));
+        try (var tls = NodeTls.open(settings(files), new CountingMeter())) {
+            assertThat(tls.warnings()).isEmpty();
+            var changed = new LinkedBlockingQueue<Object>();
+            assertThat(tls.http(changed::add)).isPresent();
+
+            replace(other.certificate(), files.certificate());
+            Awaitility.await().until(() -> !tls.warnings().isEmpty());
+            assertThat(tls.warnings()).singleElement().asString().contains("one before stays", "does not belong");
+            assertThat(changed).isEmpty();
+
+            replace(other.key(), files.key());
+            Awaitility.await().until(() -> changed.size() == 1);
+            assertThat(tls.warnings()).isEmpty();
+        }
+    }
+
+    @Test
+    void files_that_cannot_be_used_are_refused_with_a_sentence() throws IOException {
+        var files = copyOf(TestCertificates.NODE);
+        replace(TestCertificates.issue("other", List.of()).key(), files.key());
+        assertThatThrownBy(() -> NodeTls.open(settings(files), new CountingMeter()))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("does not belong to the certificate");
+        Files.writeString(files.key(), "-----BEGIN PRIVATE KEY-----\nnonsense\n");
+        assertThatThrownBy(() -> NodeTls.open(settings(files), new CountingMeter()))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(files.key().toString());
+        Files.writeString(files.certificate(), "no certificate");
+        assertThatThrownBy(() -> NodeTls.open(settings(files), new CountingMeter()))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(files.certificate() + " holds no certificate");
+        Files.delete(files.certificate());
+        assertThatThrownBy(() -> NodeTls.open(settings(files), new CountingMeter()))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(files.certificate() + " does not exist");
+    }
+
+    @Test
+    void settings_that_need_a_certificate_say_so() {
+        assertThatThrownBy(() -> new TlsSettings(
+                        TlsMode.ENFORCING, TlsMode.DISABLED, false, TlsSettings.Asked.NOBODY, Optional.empty()))
+                .hasMessageContaining("tls-certificate");
+        var untrusting = new CertificateFiles(
+                TestCertificates.NODE.certificate(), TestCertificates.NODE.key(), Optional.empty(), Optional.empty());
+        assertThatThrownBy(() -> new TlsSettings(
+                        TlsMode.ENFORCING,
+                        TlsMode.DISABLED,
+                        false,
+                        new TlsSettings.Asked(ClientAuth.NONE, ClientAuth.REQUIRE),
+                        Optional.of(untrusting)))
+                .hasMessageContaining("tls-trust");
+    }
+}

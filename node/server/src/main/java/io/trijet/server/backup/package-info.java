@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/// The commands `trijet backup` and `trijet restore`: HTTP, real files and progress for what `broker.backup` decides.
-@NullMarked
-package io.trijet.server.backup;
-
-import org.jspecify.annotations.NullMarked;

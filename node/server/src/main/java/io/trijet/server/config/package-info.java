@@ -1,9 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/// A node's configuration: keys, values with their sources, and the records built from them.
-///
-/// Start with `Keys` (all keys), `Configuration` (values with their sources) and `ServerConfig` (the checked result).
-/// Nothing reads configuration after the start.
-@NullMarked
-package io.trijet.server.config;
-
-import org.jspecify.annotations.NullMarked;
