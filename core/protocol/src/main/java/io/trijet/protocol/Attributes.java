@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol;
 
+import io.trijet.protocol.text.Units;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -25,10 +26,6 @@ public final class Attributes {
     private static final String HOURS = "-1|[1-9][0-9]{0,4}|[1-7][0-9]{5}|8[0-6][0-9]{4}";
     /// A number alone could mean anything, and what is deleted by mistake does not come back.
     private static final String SIZE = "[1-9][0-9]{0,5}[KMGT]iB";
-
-    private static final int UNIT_CHARACTERS = 3;
-    private static final int UNIT_BITS = 10;
-    private static final String UNITS = "KMGT";
 
     public static final Attributes OF_TOPIC = new Attributes(
             Map.of(
@@ -75,10 +72,7 @@ public final class Attributes {
 
     /// The bytes that a value of `reserve.size` stands for; empty if it is none, or says nothing.
     public static Optional<Long> reservedBytes(String value) {
-        if (!value.matches(SIZE)) return Optional.empty();
-        int unitAt = value.length() - UNIT_CHARACTERS;
-        int unit = UNITS.indexOf(value.charAt(unitAt));
-        return Optional.of(Long.parseLong(value.substring(0, unitAt)) << (UNIT_BITS * (1 + unit)));
+        return value.matches(SIZE) ? Optional.of(Units.bytes(value)) : Optional.empty();
     }
 
     /// What is wrong with what `owner` gets anew; empty if nothing is. What it has already is not judged again.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.protocol.text.Units;
 import io.trijet.runtime.OwnersFile;
 import io.trijet.runtime.archive.ArchiveSettings;
 import io.trijet.runtime.archive.ArchiveSettings.Access;

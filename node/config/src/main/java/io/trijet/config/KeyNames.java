@@ -2,6 +2,7 @@
 package io.trijet.config;
 
 import io.trijet.config.RocketKeys.Answer;
+import io.trijet.protocol.text.NearestName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

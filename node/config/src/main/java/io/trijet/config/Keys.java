@@ -3,6 +3,7 @@ package io.trijet.config;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.text.Units;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.timer.DelayLevels;

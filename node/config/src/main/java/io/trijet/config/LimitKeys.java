@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.protocol.text.Units;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.shard.config.BrokerLimits;
 import io.trijet.shard.config.Limit;
@@ -33,7 +34,7 @@ final class LimitKeys {
 
     static final Key<Long> CHECKPOINT_BYTES = new Key<>(
             "checkpoint-bytes",
-            Units.text(ReplicationConfig.Limits.defaults().checkpointBytes()),
+            Units.BYTES.format(ReplicationConfig.Limits.defaults().checkpointBytes()),
             "largest snapshot of the broker state that a replica accepts, below 2GiB",
             Units::bytes);
 
@@ -70,7 +71,7 @@ final class LimitKeys {
         boolean isCount = limit.unit() == Limit.Unit.COUNT;
         var key = new Key<>(
                 limit.key(),
-                isCount ? Long.toString(limit.standard()) : Units.text(limit.standard()),
+                isCount ? Long.toString(limit.standard()) : Units.BYTES.format(limit.standard()),
                 limit.meaning(),
                 isCount ? text -> (long) Integer.parseInt(text) : Units::bytes);
         return new LimitKey(limit, READ_AT_START.contains(limit) ? key : key.live());

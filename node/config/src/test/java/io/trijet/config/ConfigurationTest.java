@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.text.Units;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;

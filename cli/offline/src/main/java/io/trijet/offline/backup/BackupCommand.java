@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
 /// `trijet backup`: copies a running cluster to a directory.
 @Command(
         name = "backup",
+        header = "Copy a running cluster to a directory",
         mixinStandardHelpOptions = true,
         description = {
             "Copies a running cluster to a directory: messages, topics, groups and offsets.",

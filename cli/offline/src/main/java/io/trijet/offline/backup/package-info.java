@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The commands `trijet backup` and `trijet restore`: HTTP, real files and progress for what `broker.backup` decides.
+/// The command `trijet backup`, and a backup as `trijet restore` reads it: HTTP, real files and progress for what
+/// `broker.backup` decides.
 @NullMarked
 package io.trijet.offline.backup;
 

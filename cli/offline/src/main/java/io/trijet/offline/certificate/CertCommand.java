@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 /// `trijet cert`: certificates for TLS.
 @Command(
         name = "cert",
+        header = "Issue and show certificates for TLS",
         mixinStandardHelpOptions = true,
         description = "Issues certificates for TLS, and shows them.",
         subcommands = {CertCreateCommand.class, CertShowCommand.class})

@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
 /// (`ClusterForming`).
 @Command(
         name = "format",
+        header = "Prepare the data directory of a new node",
         description =
                 "Formats the data directory of a new node. On several machines: run it on each, with the same members, and"
                         + " start them all; they form the cluster. A lost disk is replaced in the same way.",

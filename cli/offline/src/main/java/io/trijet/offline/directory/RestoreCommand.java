@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /// another one, never take part, so nobody can outvote the restored log with an empty one.
 @Command(
         name = "restore",
+        header = "Prepare the data directory of a new node from a backup",
         mixinStandardHelpOptions = true,
         description = {
             "Makes a node of a new cluster from a backup: instead of 'trijet format', with an empty data directory.",

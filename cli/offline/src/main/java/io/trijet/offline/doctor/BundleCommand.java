@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
 /// `trijet bundle`: puts what a bug report needs into one file.
 @Command(
         name = "bundle",
+        header = "Put what a bug report needs into one file",
         mixinStandardHelpOptions = true,
         description = {
             "Puts what a bug report needs into one file: settings, what doctor finds, status and metrics of the nodes,"

@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 /// `trijet doctor`: looks whether this machine has what its node needs.
 @Command(
         name = "doctor",
+        header = "Check that this machine has what its node needs",
         mixinStandardHelpOptions = true,
         description = {
             "Looks whether this machine has what its node needs: settings, disk, files, ports, the other members, clocks.",

@@ -32,7 +32,11 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The command `trijet log`: inspects the data directory of a stopped node. Prints results on standard output.
-@Command(name = "log", description = "Inspects the log of a stopped node.", mixinStandardHelpOptions = true)
+@Command(
+        name = "log",
+        header = "Inspect a data directory",
+        description = "Inspects the log of a stopped node.",
+        mixinStandardHelpOptions = true)
 public final class LogCommand {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 

@@ -4,6 +4,7 @@ package io.trijet.tools.apply;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.body.NamedConfig;
+import io.trijet.protocol.text.NearestName;
 import io.trijet.tools.apply.WantedState.Section;
 import io.trijet.tools.apply.YamlValue.Member;
 import io.trijet.tools.exit.ExitCode;
@@ -104,7 +105,7 @@ public final class ClusterFiles {
                     faults.add(
                             member.place(),
                             "there is no section '" + member.key() + "': "
-                                    + NearestWord.hint(member.key(), Section.KEYS));
+                                    + NearestName.hint(member.key(), Section.KEYS));
             }
         }
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
+import io.trijet.protocol.text.NearestName;
 import io.trijet.tools.apply.YamlValue.Member;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -19,7 +20,7 @@ final class Faults {
 
     /// Of `what`, as "a topic", these are known.
     void addUnknown(Member member, String what, List<String> known) {
-        add(member.place(), what + " has no '" + member.key() + "': " + NearestWord.hint(member.key(), known));
+        add(member.place(), what + " has no '" + member.key() + "': " + NearestName.hint(member.key(), known));
     }
 
     /// Throws if there is any.

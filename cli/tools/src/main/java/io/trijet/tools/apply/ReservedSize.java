@@ -3,7 +3,7 @@ package io.trijet.tools.apply;
 
 import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.TopicConfig;
-import java.util.List;
+import io.trijet.protocol.text.Units;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -11,8 +11,6 @@ import java.util.TreeMap;
 /// Pure.
 public final class ReservedSize {
     private static final String DEFAULT = "default";
-    private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
-    private static final int UNIT_BITS = 10;
 
     private ReservedSize() {}
 
@@ -50,9 +48,6 @@ public final class ReservedSize {
 
     /// In the largest unit without a fraction.
     private static Optional<String> spelled(String value) {
-        return Attributes.reservedBytes(value).map(bytes -> {
-            int unit = Math.min(Long.numberOfTrailingZeros(bytes) / UNIT_BITS, UNITS.size());
-            return (bytes >> (UNIT_BITS * unit)) + UNITS.get(unit - 1);
-        });
+        return Attributes.reservedBytes(value).map(Units.BYTES::format);
     }
 }

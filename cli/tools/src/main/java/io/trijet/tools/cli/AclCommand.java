@@ -20,7 +20,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `trijet acl list|allow|deny|remove`.
-@Command(name = "acl", description = "Looks at and changes what users and roles may do.")
+@Command(
+        name = "acl",
+        header = "List and change permissions",
+        description = "Looks at and changes what users and roles may do.")
 public final class AclCommand {
     /// One policy entry, as it is shown.
     record Row(String user, String resource, String actions, String from, String decision) {}

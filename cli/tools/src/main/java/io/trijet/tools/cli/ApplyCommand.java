@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
 /// them.
 @Command(
         name = "apply",
+        header = "Create topics, groups, users and quotas from a file",
         description = {
             "Makes topics, consumer groups, users, roles, policies, quotas and settings as files describe them.",
             "Can be repeated: what is so already stays, and an interrupted run is finished by the next. docs/apply.md has",

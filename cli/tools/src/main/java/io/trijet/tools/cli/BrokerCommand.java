@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
 /// `trijet broker list`, `add`, `close` and `open`: the broker names of the cluster.
 @Command(
         name = "broker",
+        header = "List, add, close and open broker names",
         description = "The broker names of the cluster: more of them spread the load over more nodes.")
 public final class BrokerCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);

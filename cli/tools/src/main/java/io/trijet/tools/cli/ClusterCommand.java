@@ -17,7 +17,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `trijet cluster restart --rolling`: through the lab, which starts and stops the nodes.
-@Command(name = "cluster", description = "What is done to all nodes.")
+@Command(
+        name = "cluster",
+        header = "Restart all nodes, one by one (mode raft)",
+        description = "What is done to all nodes.")
 public final class ClusterCommand {
     /// Result of the restart.
     record Outcome(List<String> restarted, long elapsedMillis) {}

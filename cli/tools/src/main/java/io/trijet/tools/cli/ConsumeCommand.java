@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
 /// `trijet consume`: through the official client, one line for each message.
 @Command(
         name = "consume",
+        header = "Consume messages",
         description = "Reads messages through the official client and remembers how far, as group GROUP.")
 public final class ConsumeCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 500;

@@ -14,6 +14,7 @@ import picocli.CommandLine.Mixin;
 /// `trijet export`: the file for `trijet apply` that says what a cluster has.
 @Command(
         name = "export",
+        header = "Write topics, groups, users and quotas to a file",
         description = {
             "Prints topics, consumer groups, users, roles, policies, quotas and settings as a file for trijet apply.",
             "Secrets are not in it."

@@ -12,7 +12,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `trijet group list|create|delete|status`.
-@Command(name = "group", description = "Looks at and changes consumer groups.")
+@Command(
+        name = "group",
+        header = "List and change consumer groups",
+        description = "Looks at and changes consumer groups.")
 public final class GroupCommand {
     private static final String GROUP = "GROUP";
 

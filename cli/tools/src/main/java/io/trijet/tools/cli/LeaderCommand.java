@@ -14,7 +14,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `trijet leader transfer`: who leads, in mode raft, by choice.
-@Command(name = "leader", description = "Moves the lead of a broker name (mode raft; elsewhere: trijet promote).")
+@Command(
+        name = "leader",
+        header = "Transfer the lead of a broker name to another node (mode raft)",
+        description = "Moves the lead of a broker name (mode raft; elsewhere: trijet promote).")
 public final class LeaderCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String BROKER_NAME = "whose lead (default: the only one)";

@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
 /// `trijet message find|trace|dead|again`: what the nodes' console shows, from a terminal.
 @Command(
         name = "message",
+        header = "Find and trace messages; send dead letters again",
         subcommands = TraceCommand.class,
         description = "Finds and follows messages, and sends dead letters again.")
 public final class MessageCommand {

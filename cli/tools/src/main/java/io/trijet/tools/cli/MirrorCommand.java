@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
 /// `trijet mirror`: copies topics of one running cluster to another until it is stopped.
 @Command(
         name = "mirror",
+        header = "Copy topics to another cluster, until stopped",
         description = {
             "Copies messages, and how far consumer groups are, from a running cluster to another, until it is stopped.",
             "Both may be of Trijet or RocketMQ. Two mirrors may run in opposite directions: no copy is copied back.",

@@ -15,7 +15,10 @@ import picocli.CommandLine.Parameters;
 
 /// `trijet node add`, `remove` and `replace` change which nodes vote, `drain` makes one ready to be stopped, and
 /// `confirm-clock` says that its clock is right.
-@Command(name = "node", description = "What can be asked of single nodes.")
+@Command(
+        name = "node",
+        header = "Add, remove, replace and drain nodes",
+        description = "What can be asked of single nodes.")
 public final class NodeActions {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int MAX_LINGER = 120;

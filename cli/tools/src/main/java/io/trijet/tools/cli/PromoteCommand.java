@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
 /// `trijet promote`: through the lab, which remembers who leads, or to the node itself.
 @Command(
         name = "promote",
+        header = "Make a node the leader (modes async and sync)",
         description = "Makes NODE the leader. Refuses (77) to lose acknowledged messages unless told to.")
 public final class PromoteCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(45);

@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
 /// `trijet quota list|set|remove`.
 @Command(
         name = "quota",
+        header = "Limit what users, clients and topics may send and receive",
         description = {
             "Looks at and changes how much users, clients and topics may send and receive.",
             "Rates count for each broker name, connections for each node."

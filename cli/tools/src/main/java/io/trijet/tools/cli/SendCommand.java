@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
 /// `trijet send`: through the official client, one message after the other.
 @Command(
         name = "send",
+        header = "Send messages",
         description = "Sends messages through the official client. Exit code 0: all acknowledged, 1: not.")
 public final class SendCommand implements Callable<Integer> {
     /// The client's own 3 seconds run from its first look for a route: on a busy machine a process that has just

@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
 /// belongs to the program of a node.
 @Command(
         name = "config",
+        header = "Show and change settings; convert a broker.conf of RocketMQ",
         description = "Shows and changes the configuration of nodes while they run.",
         footer = {"", "'trijet config convert broker.conf' writes a node's configuration file from one of RocketMQ."})
 public final class SettingsCommand {

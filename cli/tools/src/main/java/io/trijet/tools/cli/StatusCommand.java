@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 /// `trijet status`: exit code 0 if healthy, 1 if not.
 @Command(
         name = "status",
+        header = "Show who leads, who is in sync, and how far behind",
         description = "Who leads, who is in sync, how far behind. Exit code 0: healthy, 1: not, 69: nobody answers.")
 public final class StatusCommand implements Callable<Integer> {
     private static final String CLEAR_SCREEN = "\033[H\033[2J";

@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
 /// `trijet takeover plan|copy|move|close|watch|open|back`. Changes nothing of an old cluster but who sends to it.
 @Command(
         name = "takeover",
+        header = "Take over the clients of a running RocketMQ cluster",
         description = "Takes over the clients of a running cluster of Apache RocketMQ: docs/migrate.md has the steps.")
 public final class TakeoverCommand {
     private static final String BROKER = "BROKER";

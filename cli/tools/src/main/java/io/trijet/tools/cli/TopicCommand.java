@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `trijet topic list|create|delete|status`.
-@Command(name = "topic", description = "Looks at and changes topics.")
+@Command(name = "topic", header = "List and change topics", description = "Looks at and changes topics.")
 public final class TopicCommand {
     private static final String TOPIC = "TOPIC";
     private static final String QUEUES =

@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
 /// `trijet upgrade`: how far an upgrade has come, and its end.
 @Command(
         name = "upgrade",
+        header = "Show the nodes' versions; finish an upgrade",
         description = {
             "Shows which node has which version. Exit code 0: nothing is left to do, 1: the upgrade is not finished.",
             "With --finish the cluster begins to use what only the new version knows. Until then it can go back to the",

@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
 /// other users of the machine can read a command line.
 @Command(
         name = "user",
+        header = "List and change users",
         subcommands = RotateCommand.class,
         description = {
             "Looks at and changes the cluster's users.",

@@ -14,6 +14,7 @@ import picocli.CommandLine.Mixin;
 /// `trijet verify`: the lab reads everything back. Exit code 1 if something is lost or replicas differ.
 @Command(
         name = "verify",
+        header = "Compare every acknowledged message with every replica",
         description = "Compares every acknowledged message with every live replica. Exit code 0: all there, 1: not.")
 public final class VerifyCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofMinutes(30);

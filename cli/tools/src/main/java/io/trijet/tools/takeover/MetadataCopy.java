@@ -25,12 +25,9 @@ import java.util.stream.Collectors;
 /// A topic that is read in order gets no permission: producers that found it on two clusters would break the
 /// order. It moves with `OrderedMove`.
 public final class MetadataCopy {
-    /// Of one request.
-    private static final int MOST = 100;
-
     private final ClusterAdmin here;
     private final UserAdmin users;
-    private final MetadataWriter writer;
+
     private final boolean replaces;
     private final List<CopiedItem> items = new ArrayList<>();
 
@@ -38,7 +35,7 @@ public final class MetadataCopy {
     public MetadataCopy(RemoteCluster own, boolean replaces) {
         here = new ClusterAdmin(own.nameServers());
         users = new UserAdmin(own.nameServers());
-        writer = new MetadataWriter(own);
+
         this.replaces = replaces;
     }
 
@@ -98,9 +95,7 @@ public final class MetadataCopy {
                 if (fault.isPresent()) add(Outcome.REFUSED, "group", name, fault.get());
                 else wanted.put(name, GroupConfig.fromJson(group));
             });
-        var missing = missing("group", wanted, byName(here.groups()));
-        for (int i = 0; i < missing.size(); i += MOST)
-            writer.putGroups(missing.subList(i, Math.min(missing.size(), i + MOST)));
+        here.putGroupsEverywhere(missing("group", wanted, byName(here.groups())));
     }
 
     private void copyTopics(Inventory old, Set<String> ordered) throws Failure, InterruptedException {
@@ -117,9 +112,7 @@ public final class MetadataCopy {
             else wanted.put(name, permitted(topic, inOrder.contains(name), known));
         });
         wanted.remove(SystemNames.PROXY_TOPIC);
-        var missing = missing("topic", wanted, known);
-        for (int i = 0; i < missing.size(); i += MOST)
-            writer.putTopics(missing.subList(i, Math.min(missing.size(), i + MOST)));
+        here.putTopicsEverywhere(missing("topic", wanted, known));
     }
 
     /// What is there keeps its permission: the topic may have moved already.

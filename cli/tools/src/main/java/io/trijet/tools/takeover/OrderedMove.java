@@ -120,7 +120,7 @@ public final class OrderedMove {
     }
 
     private void put(TopicConfig here, int permission) throws Failure, InterruptedException {
-        new MetadataWriter(own).putTopics(List.of(Permissions.with(permission, here)));
+        own.admin().putTopicsEverywhere(List.of(Permissions.with(permission, here)));
     }
 
     /// A name server that was away meanwhile has yet to be told.

@@ -2,10 +2,8 @@
 package io.trijet.tools.takeover;
 
 import io.trijet.api.remoting.CallerIdentity;
-import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.body.BrokerAddresses;
@@ -13,15 +11,13 @@ import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.body.QueueCounts;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
-import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
-import java.io.IOException;
+import io.trijet.tools.wire.Requests;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +37,11 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller) {
 
     public RemoteCluster {
         nameServers = List.copyOf(nameServers);
+    }
+
+    /// For what is done to all of its broker names.
+    ClusterAdmin admin() {
+        return new ClusterAdmin(nameServers, caller);
     }
 
     /// The same with the name servers that answer now; a failure if none does. Another one tells clients nothing,
@@ -133,21 +134,6 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller) {
         return TopicRoute.fromJson(ask(nameServer, RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", topic)));
     }
 
-    /// A busy broker is asked twice: all that is asked here may be done twice.
-    private Frame answer(Address node, int code, Fields fields, MemorySegment body) throws IOException {
-        try {
-            return once(node, code, fields, body);
-        } catch (SocketTimeoutException _) {
-            return once(node, code, fields, body);
-        }
-    }
-
-    private Frame once(Address node, int code, Fields fields, MemorySegment body) throws IOException {
-        try (var client = RemotingClient.connect(node, PATIENCE, caller)) {
-            return client.ask(code, fields, body);
-        }
-    }
-
     /// The configuration of a broker.
     Map<String, String> settings(Address broker) throws Failure {
         return settings(broker, RequestCode.GET_BROKER_CONFIG);
@@ -156,7 +142,10 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller) {
     /// The same of a name server with its own request.
     Map<String, String> settings(Address node, int code) throws Failure {
         var text = new String(
-                frame(node, code, Fields.NONE, Response.NO_BODY).body().toArray(ValueLayout.JAVA_BYTE),
+                requests()
+                        .success(List.of(node), code, Fields.NONE, Response.NO_BODY)
+                        .body()
+                        .toArray(ValueLayout.JAVA_BYTE),
                 StandardCharsets.UTF_8);
         return text.lines()
                 .map(line -> line.split("=", 2))
@@ -166,23 +155,15 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller) {
 
     /// The body of a successful answer; an empty object without one.
     JsonValue ask(Address node, int code, Fields fields) throws Failure {
-        return ask(node, code, fields, Response.NO_BODY);
+        return requests().json(List.of(node), code, fields);
     }
 
-    JsonValue ask(Address node, int code, Fields fields, MemorySegment body) throws Failure {
-        var answer = frame(node, code, fields, body);
-        return answer.body().byteSize() == 0 ? JsonObject.builder().build() : Json.read(answer.body());
+    void ask(Address node, int code, Fields fields, MemorySegment body) throws Failure {
+        requests().success(List.of(node), code, fields, body);
     }
 
-    private Frame frame(Address node, int code, Fields fields, MemorySegment body) throws Failure {
-        try {
-            return ClusterAdmin.checked(node, code, answer(node, code, fields, body));
-        } catch (IOException e) {
-            throw new Failure(
-                    ExitCode.UNREACHABLE,
-                    node + " does not answer request " + code + ": " + e.getMessage(),
-                    "does it run, and can this machine reach it?",
-                    e);
-        }
+    /// A busy broker is asked twice: all that is asked here may be done twice.
+    private Requests requests() {
+        return new Requests(caller, PATIENCE, 2);
     }
 }

@@ -86,8 +86,8 @@ public record Withdrawal(InventoryReader old, RemoteCluster own, Duration routes
     }
 
     private void change(int permission, List<TopicConfig> topics) throws Failure, InterruptedException {
-        new MetadataWriter(own)
-                .putTopics(topics.stream()
+        own.admin()
+                .putTopicsEverywhere(topics.stream()
                         .map(topic -> Permissions.with(permission, topic))
                         .toList());
     }

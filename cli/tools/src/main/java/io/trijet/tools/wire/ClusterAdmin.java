@@ -2,13 +2,10 @@
 package io.trijet.tools.wire;
 
 import io.trijet.api.remoting.CallerIdentity;
-import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
-import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.body.ConsumeStats;
@@ -27,10 +24,8 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -44,13 +39,17 @@ import java.util.stream.Collectors;
 /// Each broker name has its own topics and groups, so each is asked and told: by its name, which any node
 /// understands.
 public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
     /// The longest that one takes on a starved machine.
     private static final Duration ELECTION = Duration.ofSeconds(10);
 
     private static final Duration LOOK = Duration.ofMillis(200);
+    private static final String TOPICS = "topicConfigList";
+    private static final String GROUPS = "groupConfigList";
     private static final int PAGE = 2_000;
     private static final int MOST_PASSES = 5;
+    private static final int MOST_PUT = 100;
+    private static final Duration PUTS_WITHIN = Duration.ofMinutes(2);
 
     public ClusterAdmin {
         nameServers = List.copyOf(nameServers);
@@ -121,7 +120,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
     /// Made, or changed to this, on one broker name: all or none.
     public void putTopics(String broker, List<TopicConfig> topics) throws Failure {
-        put(broker, RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, "topicConfigList", topics);
+        put(broker, RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, TOPICS, topics);
     }
 
     /// Topics that belong to the system, by what the cluster itself says.
@@ -204,14 +203,43 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
     /// Made, or changed to this, on one broker name: all or none.
     public void putGroups(String broker, List<GroupConfig> groups) throws Failure {
-        put(broker, RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST, "groupConfigList", groups);
+        put(broker, RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST, GROUPS, groups);
+    }
+
+    /// Any number of them, on every broker name. While leaders change it tries again: twice does no harm.
+    public void putTopicsEverywhere(List<TopicConfig> topics) throws Failure, InterruptedException {
+        putEverywhere(RequestCode.UPDATE_AND_CREATE_TOPIC_LIST, TOPICS, topics);
+    }
+
+    /// The same for groups.
+    public void putGroupsEverywhere(List<GroupConfig> groups) throws Failure, InterruptedException {
+        putEverywhere(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST, GROUPS, groups);
+    }
+
+    private void putEverywhere(int code, String member, List<? extends JsonBody> configs)
+            throws Failure, InterruptedException {
+        long began = System.nanoTime();
+        for (int done = 0; done < configs.size(); ) {
+            var part = configs.subList(done, Math.min(configs.size(), done + MOST_PUT));
+            try {
+                tellAll(code, Fields.NONE, list(member, part));
+                done += part.size();
+                began = System.nanoTime();
+            } catch (Failure e) {
+                boolean mayPass = e.code() == ExitCode.UNREACHABLE || e.code() == ExitCode.TRY_AGAIN;
+                if (!mayPass || System.nanoTime() - began > PUTS_WITHIN.toNanos()) throw e;
+                Thread.sleep(LOOK);
+            }
+        }
+    }
+
+    private static MemorySegment list(String member, List<? extends JsonBody> configs) {
+        return Json.writeBytes(
+                JsonObject.builder().put(member, configs, JsonBody::toJson).build());
     }
 
     private void put(String broker, int code, String member, List<? extends JsonBody> configs) throws Failure {
-        var leader = leaderOf(broker);
-        var body = JsonObject.builder().put(member, configs, JsonBody::toJson).build();
-        var fields = of(broker).build();
-        checked(leader, code, exchange(List.of(leader), caller, code, fields, Json.writeBytes(body)));
+        requests().success(List.of(leaderOf(broker)), code, of(broker).build(), list(member, configs));
     }
 
     /// Those of each broker name, by name.
@@ -323,7 +351,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     private void tellAll(int code, Fields fields, MemorySegment body) throws Failure {
         for (var leader : leaders().entrySet()) {
             var named = of(leader.getKey()).addAll(fields).build();
-            checked(leader.getValue(), code, exchange(List.of(leader.getValue()), caller, code, named, body));
+            requests().success(List.of(leader.getValue()), code, named, body);
         }
     }
 
@@ -331,56 +359,17 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     public void offerToProducers(String broker, boolean isOffered) throws Failure {
         int code = isOffered ? RequestCode.ADD_WRITE_PERM_OF_BROKER : RequestCode.WIPE_WRITE_PERM_OF_BROKER;
         var fields = Fields.of("brokerName", broker);
-        var answer =
-                checked(nameServers.getFirst(), code, exchange(nameServers, caller, code, fields, Response.NO_BODY));
+        var answer = requests().success(nameServers, code, fields, Response.NO_BODY);
         // So many topics of it are told differently now. Every broker name has some.
         if ("0".equals(answer.fields().get(isOffered ? "addTopicCount" : "wipeTopicCount")))
             throw new Failure(ExitCode.NO, "there is no broker name " + broker, "trijet broker list");
     }
 
     private <T> T ask(List<Address> addresses, int code, Fields fields, Function<JsonValue, T> read) throws Failure {
-        var answer = checked(addresses.getFirst(), code, exchange(addresses, caller, code, fields, Response.NO_BODY));
-        return read.apply(answer.body().byteSize() == 0 ? JsonObject.builder().build() : Json.read(answer.body()));
+        return read.apply(requests().json(addresses, code, fields));
     }
 
-    /// The answer of that node, if it is a success.
-    public static Frame checked(Address address, int code, Frame answer) throws Failure {
-        if (answer.code() == ResponseCode.SUCCESS) return answer;
-        throw new Failure(
-                exitCodeFor(answer.code()),
-                "request " + code + " was answered " + answer.code() + ": " + answer.remark(),
-                answer.code() == ResponseCode.NO_PERMISSION
-                        ? "name a user who may: TRIJET_CREDENTIALS=FILE with the lines 'accessKey: ...' and 'secretKey: ...'"
-                        : "asked " + address);
-    }
-
-    private static int exitCodeFor(int responseCode) {
-        return switch (responseCode) {
-            case ResponseCode.SYSTEM_BUSY,
-                    ResponseCode.SERVICE_NOT_AVAILABLE,
-                    ResponseCode.SLAVE_NOT_AVAILABLE,
-                    ResponseCode.FLUSH_SLAVE_TIMEOUT -> ExitCode.TRY_AGAIN;
-            case ResponseCode.TOPIC_NOT_EXIST,
-                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST,
-                    ResponseCode.QUERY_NOT_FOUND -> ExitCode.NO;
-            default -> ExitCode.REFUSED;
-        };
-    }
-
-    /// The first address that answers counts.
-    static Frame exchange(List<Address> addresses, CallerIdentity caller, int code, Fields fields, MemorySegment body)
-            throws Failure {
-        var troubles = new ArrayList<String>();
-        for (var address : addresses) {
-            try (var client = RemotingClient.connect(address, PATIENCE, caller)) {
-                return client.ask(code, fields, body);
-            } catch (IOException e) {
-                troubles.add(address + ": " + e.getMessage());
-            }
-        }
-        throw new Failure(
-                ExitCode.UNREACHABLE,
-                "nobody answers (" + String.join("; ", troubles) + ")",
-                "is the cluster up? name its name servers with --namesrv or NAMESRV_ADDR");
+    Requests requests() {
+        return Requests.as(caller);
     }
 }

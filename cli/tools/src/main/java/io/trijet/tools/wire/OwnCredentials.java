@@ -2,6 +2,8 @@
 package io.trijet.tools.wire;
 
 import io.trijet.api.remoting.CallerIdentity;
+import io.trijet.api.remoting.RemotingClient;
+import io.trijet.environment.Address;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -10,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.rocketmq.acl.common.AclClientRPCHook;
@@ -99,6 +102,11 @@ public final class OwnCredentials {
     /// This user, over TLS if this process speaks it.
     public static CallerIdentity identity() {
         return Holder.OWN.identity;
+    }
+
+    /// A connection as this user. `patience` is for connecting, and then for each answer.
+    public static RemotingClient connect(Address address, Duration patience) throws IOException {
+        return RemotingClient.connect(address, patience, identity());
     }
 
     /// For the official client; null, which it takes, for nobody.

@@ -15,7 +15,7 @@ import java.time.Duration;
 public record PlainSend(String topic, String broker, Duration patience) {
     /// The node's answer.
     public Frame to(String address, byte[] body) throws IOException {
-        try (var client = WireClient.connect(Address.parse(address), patience)) {
+        try (var client = OwnCredentials.connect(Address.parse(address), patience)) {
             return client.ask(RequestCode.SEND_MESSAGE_V2, fields(), MemorySegment.ofArray(body));
         }
     }

@@ -3,7 +3,6 @@ package io.trijet.tools.wire;
 
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -25,10 +24,11 @@ public record SettingsAdmin(List<Address> nodes) {
 
     /// A cluster of an earlier version has none.
     public ScopedSettings all() throws Failure {
-        var answer = ask(RequestCode.GET_SETTINGS, Fields.NONE, Response.NO_BODY);
+        var answer = Requests.own().answer(nodes, RequestCode.GET_SETTINGS, Fields.NONE, Response.NO_BODY);
         if (answer.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED)
             return new ScopedSettings(0, Collections.emptySortedMap());
-        return ScopedSettings.fromJson(Json.read(checked(RequestCode.GET_SETTINGS, answer)));
+        return ScopedSettings.fromJson(Json.read(Requests.checked(nodes.getFirst(), RequestCode.GET_SETTINGS, answer)
+                .body()));
     }
 
     /// These, by scope, as the cluster would keep them; a failure if it could not.
@@ -45,14 +45,6 @@ public record SettingsAdmin(List<Address> nodes) {
     }
 
     private MemorySegment tell(int code, Fields fields, MemorySegment body) throws Failure {
-        return checked(code, ask(code, fields, body));
-    }
-
-    private Frame ask(int code, Fields fields, MemorySegment body) throws Failure {
-        return ClusterAdmin.exchange(nodes, OwnCredentials.identity(), code, fields, body);
-    }
-
-    private MemorySegment checked(int code, Frame answer) throws Failure {
-        return ClusterAdmin.checked(nodes.getFirst(), code, answer).body();
+        return Requests.own().success(nodes, code, fields, body).body();
     }
 }

@@ -90,7 +90,6 @@ public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leader
     }
 
     private Frame ask(List<Address> addresses, int code, Fields fields) throws Failure {
-        var answer = ClusterAdmin.exchange(addresses, cluster.caller(), code, fields, Response.NO_BODY);
-        return ClusterAdmin.checked(addresses.getFirst(), code, answer);
+        return cluster.requests().success(addresses, code, fields, Response.NO_BODY);
     }
 }

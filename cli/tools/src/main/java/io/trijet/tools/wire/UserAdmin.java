@@ -108,7 +108,6 @@ public record UserAdmin(List<Address> nodes) {
     }
 
     private MemorySegment tell(int code, Fields fields, MemorySegment body) throws Failure {
-        var answer = ClusterAdmin.exchange(nodes, OwnCredentials.identity(), code, fields, body);
-        return ClusterAdmin.checked(nodes.getFirst(), code, answer).body();
+        return Requests.own().success(nodes, code, fields, body).body();
     }
 }

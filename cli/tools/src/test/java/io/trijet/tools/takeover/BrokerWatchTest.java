@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A broker that is closed at its name server, and opens itself there as a restart does.
@@ -63,6 +64,7 @@ final class BrokerWatchTest {
 
     /// Its clients ask for routes each second, so the second look would have been the last.
     @Test
+    @Tag("long")
     void a_broker_that_opens_itself_with_a_later_registration_is_closed_again() throws Exception {
         try (var server = new AnsweringBroker(this::answer)) {
             var cluster = new RemoteCluster(List.of(Address.parse(server.address())), CallerIdentity.ANONYMOUS);

@@ -21,6 +21,7 @@ import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ final class CheckedBrokerTest {
     }
 
     @Test
+    @Tag("long")
     void a_broker_that_wants_a_certificate_is_shown_the_one_that_the_environment_names() throws Exception {
         var own = issuer("own");
         var mine = issued(own, "dns:admin");
@@ -146,6 +148,7 @@ final class CheckedBrokerTest {
     }
 
     @Test
+    @Tag("long")
     void the_manuals_options_have_the_official_client_do_the_same() throws Exception {
         var manual = Files.readString(Path.of("..", "..", "docs", "tls.md"));
         var options = manual.lines()

@@ -10,7 +10,8 @@ import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
-/// A program that takes its TLS from the environment, and asks brokers with the official client and with `WireClient`.
+/// A program that takes its TLS from the environment, and asks brokers with the official client and with
+/// `RemotingClient`.
 /// One line for each: `answered` or `refused`, twice. A process of its own: both clients read their settings once.
 final class TlsCalls {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -25,7 +26,7 @@ final class TlsCalls {
             var request = RemotingCommand.createRequestCommand(RequestCode.GET_BROKER_CLUSTER_INFO, null);
             var first = outcome(() -> official.invokeSync(broker, request, PATIENCE.toMillis()));
             var second = outcome(() -> {
-                try (var client = WireClient.connect(Address.parse(broker), PATIENCE)) {
+                try (var client = OwnCredentials.connect(Address.parse(broker), PATIENCE)) {
                     return client.ask(RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE);
                 }
             });

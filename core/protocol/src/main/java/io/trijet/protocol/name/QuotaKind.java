@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.name;
 
+import io.trijet.protocol.text.Units;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -36,18 +35,6 @@ public enum QuotaKind {
     private static final String UNLIMITED_TEXT = "unlimited";
     private static final long MOST = 1_000_000_000_000L;
     private static final Pattern VALUE = Pattern.compile("(\\d{1,13})([A-Za-z]*)(/s)?");
-
-    private record ByteUnit(String name, long bytes) {}
-
-    /// The one that is written is the first without a fraction.
-    private static final List<ByteUnit> BYTE_UNITS = List.of(
-            new ByteUnit("GB", 1_000_000_000),
-            new ByteUnit("MB", 1_000_000),
-            new ByteUnit("KB", 1_000),
-            new ByteUnit("GiB", 1L << 30),
-            new ByteUnit("MiB", 1L << 20),
-            new ByteUnit("KiB", 1L << 10),
-            new ByteUnit("B", 1));
 
     private final String option;
     private final Unit unit;
@@ -97,20 +84,15 @@ public enum QuotaKind {
         if (text.equals(UNLIMITED_TEXT)) return UNLIMITED;
         var parts = VALUE.matcher(text);
         if (!parts.matches() || (parts.group(3) != null && !isRate())) throw unreadable(text);
-        long factor = factor(parts.group(2), text);
-        long number = Long.parseLong(parts.group(1));
-        if (number < 1 || number > MOST / factor) throw unreadable(text);
-        return number * factor;
-    }
-
-    private long factor(String name, String text) {
-        if (name.isEmpty()) return 1;
-        return BYTE_UNITS.stream()
-                .filter(each -> unit == Unit.BYTES_A_SECOND
-                        && each.name.toLowerCase(Locale.ROOT).equals(name.toLowerCase(Locale.ROOT)))
-                .findFirst()
-                .orElseThrow(() -> unreadable(text))
-                .bytes;
+        if (unit != Unit.BYTES_A_SECOND && !parts.group(2).isEmpty()) throw unreadable(text);
+        long value;
+        try {
+            value = Units.TRAFFIC.parse(parts.group(1) + parts.group(2));
+        } catch (IllegalArgumentException _) {
+            throw unreadable(text);
+        }
+        if (value < 1 || value > MOST) throw unreadable(text);
+        return value;
     }
 
     private IllegalArgumentException unreadable(String text) {
@@ -123,13 +105,7 @@ public enum QuotaKind {
         return switch (unit) {
             case COUNT -> Long.toString(value);
             case MESSAGES_A_SECOND -> value + "/s";
-            case BYTES_A_SECOND -> {
-                var largest = BYTE_UNITS.stream()
-                        .filter(each -> value % each.bytes == 0)
-                        .findFirst()
-                        .orElseThrow();
-                yield value / largest.bytes + largest.name + "/s";
-            }
+            case BYTES_A_SECOND -> Units.TRAFFIC.format(value) + "/s";
         };
     }
 }

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.config;
+package io.trijet.protocol.text;
 
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
 /// Suggests the right name for a mistyped one.
-final class NearestName {
+public final class NearestName {
     private NearestName() {}
 
     /// The candidate with the fewest edits, if that is few for a name of this length.
-    static Optional<String> of(String name, Iterable<String> candidates) {
+    public static Optional<String> of(String name, Iterable<String> candidates) {
         var wanted = name.toLowerCase(Locale.ROOT);
         int best = Math.max(2, wanted.length() / 3) + 1;
         Optional<String> nearest = Optional.empty();
@@ -21,6 +22,13 @@ final class NearestName {
             }
         }
         return nearest;
+    }
+
+    /// Says what was meant, or else what there is.
+    public static String hint(String name, Collection<String> known) {
+        return of(name, known)
+                .map(nearest -> "did you mean '" + nearest + "'?")
+                .orElseGet(() -> "there are " + String.join(", ", known));
     }
 
     /// Levenshtein distance.

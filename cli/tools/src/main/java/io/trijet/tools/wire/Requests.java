@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.wire;
+
+import io.trijet.api.remoting.CallerIdentity;
+import io.trijet.api.remoting.RemotingClient;
+import io.trijet.environment.Address;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.json.JsonValue;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The one way in which the tools ask brokers and name servers, of Trijet and of RocketMQ: a connection for each
+/// request, and a `Failure` with an exit code for whatever is not a success.
+///
+/// `tries` says how often an address that does not answer in time is asked; more than once only where all that is
+/// asked may be done twice.
+public record Requests(CallerIdentity caller, Duration patience, int tries) {
+    private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
+
+    public static Requests as(CallerIdentity caller) {
+        return new Requests(caller, USUAL_PATIENCE, 1);
+    }
+
+    /// As this process's own user.
+    public static Requests own() {
+        return as(OwnCredentials.identity());
+    }
+
+    /// The body of a successful answer; an empty object without one.
+    public JsonValue json(List<Address> addresses, int code, Fields fields) throws Failure {
+        var body = success(addresses, code, fields, Response.NO_BODY).body();
+        return body.byteSize() == 0 ? JsonObject.builder().build() : Json.read(body);
+    }
+
+    public Frame success(List<Address> addresses, int code, Fields fields, MemorySegment body) throws Failure {
+        return checked(addresses.getFirst(), code, answer(addresses, code, fields, body));
+    }
+
+    /// The answer of the first address that gives one, whatever it says.
+    Frame answer(List<Address> addresses, int code, Fields fields, MemorySegment body) throws Failure {
+        var troubles = new ArrayList<String>();
+        for (var address : addresses) {
+            for (int i = 0; i < tries; i++) {
+                try (var client = RemotingClient.connect(address, patience, caller)) {
+                    return client.ask(code, fields, body);
+                } catch (IOException e) {
+                    troubles.add(address + ": " + e.getMessage());
+                    if (!(e instanceof SocketTimeoutException)) break;
+                }
+            }
+        }
+        throw new Failure(
+                ExitCode.UNREACHABLE,
+                "nobody answers (" + String.join("; ", troubles) + ")",
+                "is the cluster up, and can this machine reach it? name its name servers with --namesrv or NAMESRV_ADDR");
+    }
+
+    /// The answer of that node, if it is a success.
+    public static Frame checked(Address address, int code, Frame answer) throws Failure {
+        if (answer.code() == ResponseCode.SUCCESS) return answer;
+        throw new Failure(
+                exitCodeFor(answer.code()),
+                "request " + code + " was answered " + answer.code() + ": " + answer.remark(),
+                answer.code() == ResponseCode.NO_PERMISSION
+                        ? "name a user who may: TRIJET_CREDENTIALS=FILE with the lines 'accessKey: ...' and 'secretKey: ...'"
+                        : "asked " + address);
+    }
+
+    private static int exitCodeFor(int responseCode) {
+        return switch (responseCode) {
+            case ResponseCode.SYSTEM_BUSY,
+                    ResponseCode.SERVICE_NOT_AVAILABLE,
+                    ResponseCode.SLAVE_NOT_AVAILABLE,
+                    ResponseCode.FLUSH_SLAVE_TIMEOUT -> ExitCode.TRY_AGAIN;
+            case ResponseCode.TOPIC_NOT_EXIST,
+                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST,
+                    ResponseCode.QUERY_NOT_FOUND -> ExitCode.NO;
+            default -> ExitCode.REFUSED;
+        };
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol.text;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The one parser and printer of numbers with units: `2500ms`, `72h`, `64MiB`, `10MB`. Immutable.
+public final class Units {
+    private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(\\d{1,15})(?:\\.(\\d{1,3}))?\\s*([A-Za-z]*)");
+
+    public static final Units MILLIS = new Units(
+            "a duration such as 500ms, 2.5s, 10m, 72h or 3d",
+            new Unit("d", 86_400_000),
+            new Unit("h", 3_600_000),
+            new Unit("m", 60_000),
+            new Unit("s", 1_000),
+            new Unit("ms", 1));
+
+    public static final Units BYTES = new Units(
+            "a size such as 4096, 64KiB, 16MiB or 1GiB",
+            new Unit("TiB", 1L << 40),
+            new Unit("GiB", 1L << 30),
+            new Unit("MiB", 1L << 20),
+            new Unit("KiB", 1L << 10),
+            new Unit("", 1),
+            new Unit("G", 1L << 30),
+            new Unit("M", 1L << 20),
+            new Unit("K", 1L << 10),
+            new Unit("B", 1));
+
+    /// Traffic is usually counted in powers of ten.
+    public static final Units TRAFFIC = new Units(
+            "a size such as 500KB or 10MiB",
+            new Unit("GB", 1_000_000_000),
+            new Unit("MB", 1_000_000),
+            new Unit("KB", 1_000),
+            new Unit("GiB", 1L << 30),
+            new Unit("MiB", 1L << 20),
+            new Unit("KiB", 1L << 10),
+            new Unit("B", 1),
+            new Unit("", 1));
+
+    private record Unit(String name, long factor) {}
+
+    private final String expected;
+    private final List<Unit> units;
+
+    private Units(String expected, Unit... units) {
+        this.expected = expected;
+        this.units = List.of(units);
+    }
+
+    public static Duration duration(String text) {
+        return Duration.ofMillis(MILLIS.parse(text));
+    }
+
+    public static long bytes(String text) {
+        return BYTES.parse(text);
+    }
+
+    /// Takes units in either case, and up to three decimals. Throws `IllegalArgumentException` with what is expected.
+    public long parse(String text) {
+        var parts = NUMBER_AND_UNIT.matcher(text.strip());
+        boolean isNumber = parts.matches();
+        long factor = units.stream()
+                .filter(unit -> isNumber && unit.name.equalsIgnoreCase(parts.group(3)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("expected " + expected))
+                .factor;
+        try {
+            long whole = Math.multiplyExact(Long.parseLong(parts.group(1)), factor);
+            var decimals = parts.group(2);
+            if (decimals == null) return whole;
+            return Math.addExact(whole, Long.parseLong(decimals) * factor / (long) Math.pow(10, decimals.length()));
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException("too large; expected " + expected, e);
+        }
+    }
+
+    /// In the first unit that leaves no fraction.
+    public String format(long amount) {
+        var unit = units.stream()
+                .filter(each -> amount % each.factor == 0)
+                .findFirst()
+                .orElseThrow();
+        return amount / unit.factor + unit.name;
+    }
+}
