@@ -129,7 +129,10 @@ public final class Main {
     }
 
     /// `trijet up`.
-    @Command(name = "up", description = "Starts a cluster on this machine, and the lab that watches it, until Ctrl-C.")
+    @Command(
+            name = "up",
+            header = "Start a cluster on this machine, and the lab on http://localhost:8070",
+            description = "Starts a cluster on this machine, and the lab that watches it, until Ctrl-C.")
     static final class Up implements Callable<Integer> {
         @Mixin
         Place place = new Place();
@@ -212,6 +215,7 @@ public final class Main {
     /// `trijet lab`.
     @Command(
             name = "lab",
+            header = "Start the lab alone, or show a classic mistake (lab bug 1..5)",
             subcommands = BugCommand.class,
             description = "Starts the lab with no node: build the cluster step by step with its HTTP endpoints.")
     static final class Empty implements Callable<Integer> {

@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
 /// The command `trijet fuzz`: fuzzes one target after the other and reports the findings with their files.
 @Command(
         name = "fuzz",
+        header = "Fuzz everything that reads bytes from outside",
         mixinStandardHelpOptions = true,
         description = "Fuzzes every decoder of external input, guided by code coverage.",
         exitCodeListHeading = "Exit codes:%n",

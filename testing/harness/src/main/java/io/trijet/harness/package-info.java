@@ -3,7 +3,8 @@
 /// and proves that nothing acknowledged was lost.
 ///
 /// Start with `Main`, then `cluster` (node processes), `evidence` (what was acknowledged,
-/// and where it is now), and the commands: `bench` (throughput and latency), `failover` (what a switch costs),
+/// and where it is now), `trial` (the runner that breaks clusters), and
+/// the commands: `bench` (throughput and latency), `failover` (what a switch costs),
 /// `chaos` (faults of every kind), `compare` (the modes beside each other), `earlier` (an earlier commit) and `bug`
 /// (classic mistakes).
 /// Nodes are spoken to over their ports only: `broker` and `server` cannot be imported here.

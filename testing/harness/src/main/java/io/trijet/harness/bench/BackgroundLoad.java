@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bench;
 
+import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
 import io.trijet.harness.rounds.RepeatedTask;
 import io.trijet.protocol.Frame;
@@ -9,8 +10,8 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
+import io.trijet.tools.wire.OwnCredentials;
 import io.trijet.tools.wire.SilentConnection;
-import io.trijet.tools.wire.WireClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -110,7 +111,8 @@ interface BackgroundLoad extends AutoCloseable {
 
         private static ByteBuffer questions(Pull pull) {
             var fields = pull.fields(0, Duration.ZERO);
-            var one = WireClient.request(RequestCode.PULL_MESSAGE, 0, fields, Response.NO_BODY);
+            var one = RemotingClient.request(
+                    RequestCode.PULL_MESSAGE, 0, fields, Response.NO_BODY, OwnCredentials.identity());
             var all = ByteBuffer.allocate(one.length * QUESTIONS_A_TIME);
             while (all.hasRemaining()) all.put(one);
             return all.flip();

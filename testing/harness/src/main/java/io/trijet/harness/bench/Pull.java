@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bench;
 
+import io.trijet.api.remoting.RemotingClient;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
-import io.trijet.tools.wire.WireClient;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -20,7 +20,7 @@ record Pull(String brokerName, String topic, int queue) {
     private static final int WITH_SUBSCRIPTION = 4;
 
     /// Answered at once, or when a message comes, within `patience`.
-    Frame ask(WireClient client, long offset, Duration patience) throws IOException {
+    Frame ask(RemotingClient client, long offset, Duration patience) throws IOException {
         return client.ask(RequestCode.PULL_MESSAGE, fields(offset, patience));
     }
 

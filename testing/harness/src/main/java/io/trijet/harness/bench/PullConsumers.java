@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bench;
 
+import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Frame;
-import io.trijet.tools.wire.WireClient;
+import io.trijet.tools.wire.OwnCredentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 final class PullConsumers implements AutoCloseable {
     private static final Duration ANSWERED_WITHIN = Pull.PATIENCE.plusSeconds(15);
 
-    private final ConcurrentLinkedQueue<WireClient> clients = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<RemotingClient> clients = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<String> errors = new ConcurrentLinkedQueue<>();
     private volatile boolean isClosed;
 
@@ -24,14 +25,14 @@ final class PullConsumers implements AutoCloseable {
     }
 
     /// A connection for one of them.
-    WireClient connect(Address leader) throws IOException {
-        var client = WireClient.connect(leader, ANSWERED_WITHIN);
+    RemotingClient connect(Address leader) throws IOException {
+        var client = OwnCredentials.connect(leader, ANSWERED_WITHIN);
         clients.add(client);
         return client;
     }
 
     /// Pulls from `offset` on. The broker may hold an answer back for `patience` until there is a message.
-    void start(WireClient client, Pull pull, long offset, Duration patience, Listener listener) {
+    void start(RemotingClient client, Pull pull, long offset, Duration patience, Listener listener) {
         Thread.ofVirtual().name("pulls-" + pull.queue()).start(() -> {
             try {
                 for (long at = offset; !isClosed; ) at = listener.next(pull.ask(client, at, patience), at);

@@ -7,12 +7,14 @@ import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.compare.CrashPass;
+import io.trijet.harness.compare.CrashScene;
 import io.trijet.harness.compare.DiskLoss;
-import io.trijet.harness.compare.Operator;
-import io.trijet.harness.compare.RelayedCluster;
 import io.trijet.harness.compare.SplitBrain;
+import io.trijet.harness.trial.ClusterWatchdog;
+import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.tools.exit.Failure;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -20,16 +22,14 @@ import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 
 /// Demonstration of one bug: lets it happen, and lets the same failure happen where it does no harm.
-record BugShow(Bug bug, RelayedCluster stage, BiConsumer<String, String> listener) {
+///
+/// `listener` hears where the show is: `naive` or `fixed`, and what happens now.
+record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
+    private static final String HUNG = "trijet-hang";
     private static final int MESSAGES = 2_000;
     private static final int BODY_BYTES = 1_024;
     private static final Duration HANDS_OFF = Duration.ofSeconds(5);
     private static final ClusterShape ELECTED = ClusterShape.of(ClusterMode.RAFT, Flush.SYNC);
-
-    /// `listener` hears where the show is: `naive` or `fixed`, and what happens now.
-    BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
-        this(bug, new RelayedCluster(below, "trijet-bug-"), listener);
-    }
 
     BugResult run() throws Failure, InterruptedException {
         listener.accept("naive", bug.lesson().naive());
@@ -40,12 +40,22 @@ record BugShow(Bug bug, RelayedCluster stage, BiConsumer<String, String> listene
 
     private Side side(boolean isFixed) throws Failure, InterruptedException {
         var name = isFixed ? bug.lesson().fixed() : bug.lesson().naive();
+        var setup = Trial.Setup.relayed(shape(isFixed), below, "trijet-bug-");
+        return Trial.run(setup, _ -> {}, trial -> switch (bug) {
+            case SINGLE_POINT_OF_FAILURE -> killed(trial, name, true);
+            case LOST_BEFORE_THE_FLUSH -> new PowerCut(trial, MESSAGES).run(name, pace(8, Duration.ofMillis(2)));
+            case NO_FAILURE_DETECTION -> hung(trial, name, isFixed);
+            case NO_AUTOMATIC_SWITCH -> killed(trial, name, false);
+            case SPLIT_BRAIN -> split(trial, name);
+        });
+    }
+
+    private ClusterShape shape(boolean isFixed) {
         return switch (bug) {
-            case SINGLE_POINT_OF_FAILURE -> killed(name, isFixed ? ELECTED : of(ClusterMode.SINGLE), true);
-            case LOST_BEFORE_THE_FLUSH -> powerCut(name, isFixed ? Flush.SYNC : Flush.ASYNC);
-            case NO_FAILURE_DETECTION -> hung(name, isFixed ? ELECTED : of(ClusterMode.SYNC), isFixed);
-            case NO_AUTOMATIC_SWITCH -> killed(name, isFixed ? ELECTED : of(ClusterMode.SYNC), false);
-            case SPLIT_BRAIN -> split(name, isFixed ? ELECTED : of(ClusterMode.ASYNC));
+            case SINGLE_POINT_OF_FAILURE -> isFixed ? ELECTED : of(ClusterMode.SINGLE);
+            case LOST_BEFORE_THE_FLUSH -> ClusterShape.of(ClusterMode.SINGLE, isFixed ? Flush.SYNC : Flush.ASYNC);
+            case NO_FAILURE_DETECTION, NO_AUTOMATIC_SWITCH -> isFixed ? ELECTED : of(ClusterMode.SYNC);
+            case SPLIT_BRAIN -> isFixed ? ELECTED : of(ClusterMode.ASYNC);
         };
     }
 
@@ -61,19 +71,18 @@ record BugShow(Bug bug, RelayedCluster stage, BiConsumer<String, String> listene
         return new CrashPass.Wish(MESSAGES, pace(8, Duration.ofMillis(2)), HANDS_OFF);
     }
 
-    private Side killed(String name, ClusterShape shape, boolean withItsDisk) throws Failure, InterruptedException {
-        return stage.on(shape, (cluster, _) -> {
-            var outcome = new CrashPass<>(new Operator(cluster), crash()).run(Progress.NONE);
-            var crash = outcome.result();
-            long failed = crash.failed() + crash.unknown();
-            long outage = outageMillis(crash);
-            if (!withItsDisk)
-                return new Side(name, crash.acknowledged(), crash.proof().lost(), failed, outage, remark(crash));
-            listener.accept("disk", "and now its disk");
-            var disk = new DiskLoss(cluster).run(outcome.acknowledged());
-            var remark = remark(crash) + "; then it lost its disk";
-            return new Side(name, disk.acknowledged(), disk.lost(), failed, outage, remark);
-        });
+    private Side killed(Trial trial, String name, boolean withItsDisk)
+            throws Failure, IOException, InterruptedException {
+        var outcome = new CrashPass(new CrashScene.OwnScene(trial), crash()).run(Progress.NONE);
+        var crash = outcome.result();
+        long failed = crash.failed() + crash.unknown();
+        long outage = outageMillis(crash);
+        if (!withItsDisk)
+            return new Side(name, crash.acknowledged(), crash.proof().lost(), failed, outage, remark(crash));
+        listener.accept("disk", "and now its disk");
+        var disk = new DiskLoss(trial).run(outcome.acknowledged());
+        var remark = remark(crash) + "; then it lost its disk";
+        return new Side(name, disk.acknowledged(), disk.lost(), failed, outage, remark);
     }
 
     private static long outageMillis(CrashPass.Result crash) {
@@ -87,22 +96,34 @@ record BugShow(Bug bug, RelayedCluster stage, BiConsumer<String, String> listene
         return "nothing happened for " + crash.handsOffMillis() / 1_000 + " s, then somebody " + crash.operatorDid();
     }
 
-    private Side powerCut(String name, Flush flush) throws Failure, InterruptedException {
-        var shape = ClusterShape.of(ClusterMode.SINGLE, flush);
-        return stage.on(
-                shape, (cluster, _) -> new PowerCut(cluster, MESSAGES, flush).run(name, pace(8, Duration.ofMillis(2))));
+    /// The first hold is also long enough for a watchdog to trust its nodes.
+    private static Side hung(Trial trial, String name, boolean isWatched)
+            throws Failure, IOException, InterruptedException {
+        trial.createTopic(HUNG, 4);
+        try (var _ = ClusterWatchdog.start(trial.cluster(), isWatched);
+                var traffic = trial.send(HUNG, pace(4, Duration.ofMillis(5)))) {
+            trial.play("hold 4");
+            long failedBefore = traffic.failedCount();
+            trial.play("pause leader");
+            var fault = trial.last();
+            var hung = trial.cluster().process(fault.node());
+            trial.play("hold 10");
+            long outage = traffic.gapMillis(fault.atNanos(), System.nanoTime());
+            long failed = traffic.failedCount() - failedBefore;
+            var remark = hung.isAlive()
+                    ? "it went on by itself after 10 s"
+                    : "the watchdog killed it, and it was started again";
+            trial.play("heal");
+            traffic.stop();
+            var sent = traffic.acknowledged();
+            return new Side(name, sent.size(), trial.prove(HUNG, sent).lost(), failed, outage, remark);
+        }
     }
 
-    private Side hung(String name, ClusterShape shape, boolean isWatched) throws Failure, InterruptedException {
-        return stage.on(shape, (cluster, _) -> new Hang(cluster, isWatched).run(name, pace(4, Duration.ofMillis(5))));
-    }
-
-    private Side split(String name, ClusterShape shape) throws Failure, InterruptedException {
-        return stage.on(shape, (cluster, relays) -> {
-            var split = new SplitBrain(cluster, relays).run();
-            var remark = (split.twoWriters() ? "two writers" : "one writer") + ": the old side acknowledged "
-                    + split.oldSide() + ", the new side " + split.newSide();
-            return new Side(name, split.oldSide() + split.newSide(), split.lost(), 0, null, remark);
-        });
+    private static Side split(Trial trial, String name) throws Failure, IOException, InterruptedException {
+        var split = new SplitBrain(trial).run();
+        var remark = (split.twoWriters() ? "two writers" : "one writer") + ": the old side acknowledged "
+                + split.oldSide() + ", the new side " + split.newSide();
+        return new Side(name, split.oldSide() + split.newSide(), split.lost(), 0, null, remark);
     }
 }

@@ -7,14 +7,10 @@ import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.NodeLogFiles;
 import io.trijet.harness.cluster.NodePlan;
-import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.Acknowledged;
-import io.trijet.harness.evidence.Proof;
-import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.rounds.Polling;
+import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.SendingApplication;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,7 +22,7 @@ import java.util.List;
 
 /// The power of a single node fails: kill -9, and what no fsync had made durable is zeroed in the log's files. A
 /// kill alone would lose nothing, because the operating system's cache outlives a process.
-record PowerCut(TemporaryCluster cluster, int messages, Flush flush) {
+record PowerCut(Trial trial, int messages) {
     private static final String TOPIC = "trijet-power-cut";
     private static final int QUEUES = 4;
     private static final Duration TAKES_WITHIN = Duration.ofSeconds(30);
@@ -40,9 +36,8 @@ record PowerCut(TemporaryCluster cluster, int messages, Flush flush) {
     private record Sent(List<Acknowledged> acknowledged, long failed, long durable, boolean isCut) {}
 
     Side run(String setting, SendingApplication.Pace pace) throws Failure, IOException, InterruptedException {
-        var plan = cluster.plan();
-        var node = plan.nodes().getFirst();
-        Connections.admin(plan.namesrvAddresses()).createTopic(TOPIC, QUEUES, Permission.READ_WRITE);
+        var node = trial.plan().nodes().getFirst();
+        trial.createTopic(TOPIC, QUEUES);
         var acknowledged = new ArrayList<Acknowledged>();
         long failed = 0;
         Sent sent;
@@ -53,8 +48,7 @@ record PowerCut(TemporaryCluster cluster, int messages, Flush flush) {
             failed += sent.failed();
         } while (!sent.isCut());
         long discarded = discardFrom(node, sent.durable());
-        cluster.bringBack(node);
-        var proof = Proof.of(plan, cluster.http(), TOPIC, acknowledged);
+        var proof = trial.prove(TOPIC, acknowledged);
         var remark = discarded + " bytes of the log were in no fsync";
         return new Side(setting, acknowledged.size(), proof.lost(), failed, null, remark);
     }
@@ -63,8 +57,7 @@ record PowerCut(TemporaryCluster cluster, int messages, Flush flush) {
     /// all, unless it `isLast`.
     private Sent send(NodePlan node, SendingApplication.Pace pace, boolean isLast)
             throws ClusterException, IOException, InterruptedException {
-        try (var traffic =
-                SendingApplication.start(cluster.plan().namesrvAddresses(), TOPIC, SentMessageId.newRun(), pace)) {
+        try (var traffic = trial.send(TOPIC, pace)) {
             if (!traffic.awaitAcknowledged(messages, TAKES_WITHIN))
                 throw new IOException("nothing is acknowledged: " + traffic.firstError());
             awaitForce(node);
@@ -72,8 +65,8 @@ record PowerCut(TemporaryCluster cluster, int messages, Flush flush) {
             traffic.stop();
             var log = log(node);
             long durable = log.persistedEnd();
-            boolean isCut = flush == Flush.SYNC || isLast || durable < log.end();
-            if (isCut) cluster.process(node).kill();
+            boolean isCut = trial.plan().flush() == Flush.SYNC || isLast || durable < log.end();
+            if (isCut) trial.play("kill all");
             var acknowledged = traffic.acknowledged();
             return new Sent(acknowledged, traffic.failedCount(), durable, isCut);
         }
@@ -86,7 +79,7 @@ record PowerCut(TemporaryCluster cluster, int messages, Flush flush) {
 
     /// What the node says of its log.
     private GroupAccount log(NodePlan node) throws IOException, InterruptedException {
-        return cluster.replication(node).stream()
+        return trial.cluster().replication(node).stream()
                 .flatMap(account -> account.groups().stream())
                 .findFirst()
                 .orElseThrow(() -> new IOException(node.name() + " does not tell how far its log is durable"));

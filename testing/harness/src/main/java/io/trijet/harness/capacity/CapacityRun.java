@@ -4,17 +4,17 @@ package io.trijet.harness.capacity;
 import io.trijet.api.ApiAccess;
 import io.trijet.api.ApiClient;
 import io.trijet.harness.capacity.CapacityReport.Row;
+import io.trijet.harness.cluster.Leaders;
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.cluster.TemporaryCluster;
-import io.trijet.harness.failover.LeaderWatch;
 import io.trijet.harness.machine.ProcessUsage;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.harness.rounds.Polling.Work;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
-import io.trijet.tools.wire.WireClient;
+import io.trijet.tools.wire.OwnCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class CapacityRun {
     private static final long LOOK_MILLIS = 10;
 
     private final TemporaryCluster cluster;
-    private final LeaderWatch leaders;
+    private final Leaders leaders;
     private final Contents contents;
     private final ClusterAdmin admin;
     private final Consumer<String> told;
@@ -43,7 +43,7 @@ final class CapacityRun {
     /// `told` hears what is being done.
     CapacityRun(TemporaryCluster cluster, Contents contents, ClusterAdmin admin, Consumer<String> told) {
         this.cluster = cluster;
-        this.leaders = new LeaderWatch(cluster);
+        this.leaders = cluster.leaders();
         this.contents = contents;
         this.admin = admin;
         this.told = told;
@@ -136,7 +136,7 @@ final class CapacityRun {
         var broker = admin.leaders().firstEntry();
         long longest = 0;
         long end = System.nanoTime() + 2 * REST.toNanos();
-        try (var client = WireClient.connect(broker.getValue(), PATIENCE)) {
+        try (var client = OwnCredentials.connect(broker.getValue(), PATIENCE)) {
             for (int i = 0; System.nanoTime() - end < 0; i++) {
                 contents.commit(client, broker.getKey(), i % contents.groups(), 0);
                 long began = System.nanoTime();
@@ -152,7 +152,7 @@ final class CapacityRun {
 
     private void handOver() throws Failure, InterruptedException {
         var group = cluster.plan().firstGroup();
-        var leader = leaders.leader(group).orElseThrow(CapacityRun::leaderless);
+        var leader = leaders.of(group).map(Leaders.Leader::node).orElseThrow(CapacityRun::leaderless);
         var next = cluster.plan().nodes().stream()
                 .filter(node -> !node.equals(leader))
                 .findFirst()
@@ -169,12 +169,12 @@ final class CapacityRun {
 
     private void restarts() throws Failure, InterruptedException {
         var group = cluster.plan().firstGroup();
-        var leader = leaders.leader(group).orElseThrow(CapacityRun::leaderless);
+        var leader = leaders.of(group).map(Leaders.Leader::node).orElseThrow(CapacityRun::leaderless);
         cluster.process(leader).kill();
         timed("another leads after a kill", group, () -> awaitLeader(group, leader));
-        timed("restart until in sync", leader.name(), () -> cluster.bringBack(leader));
+        timed("restart until in sync", leader.name(), cluster::bringBack);
         cluster.loseDisk(leader);
-        timed("a node with an empty disk until in sync", leader.name(), () -> cluster.bringBack(leader));
+        timed("a node with an empty disk until in sync", leader.name(), cluster::bringBack);
     }
 
     private static Failure leaderless() {
@@ -185,7 +185,10 @@ final class CapacityRun {
         boolean isLed = Polling.until(
                 PATIENCE,
                 Duration.ofMillis(LOOK_MILLIS),
-                () -> leaders.leader(group).filter(node -> !node.equals(former)).isPresent());
+                () -> leaders.of(group)
+                        .map(Leaders.Leader::node)
+                        .filter(node -> !node.equals(former))
+                        .isPresent());
         if (!isLed) throw leaderless();
     }
 

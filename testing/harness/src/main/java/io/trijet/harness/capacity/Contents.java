@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.capacity;
 
+import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.protocol.Fields;
@@ -10,8 +11,9 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
+import io.trijet.tools.wire.OwnCredentials;
 import io.trijet.tools.wire.PlainSend;
-import io.trijet.tools.wire.WireClient;
+import io.trijet.tools.wire.Requests;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +82,7 @@ record Contents(int topics, int groups, int queues) {
     private static void create(ClusterAdmin admin, int code, String name, int count, IntFunction<String> each)
             throws Failure, InterruptedException {
         for (var broker : admin.leaders().entrySet()) {
-            try (var client = WireClient.connect(broker.getValue(), PATIENCE)) {
+            try (var client = OwnCredentials.connect(broker.getValue(), PATIENCE)) {
                 for (int from = 0; from < count; from += IN_ONE_REQUEST) {
                     var list = IntStream.range(from, Math.min(count, from + IN_ONE_REQUEST))
                             .mapToObj(each)
@@ -112,7 +114,7 @@ record Contents(int topics, int groups, int queues) {
             });
     }
 
-    void commit(WireClient client, String broker, int group, int queue)
+    void commit(RemotingClient client, String broker, int group, int queue)
             throws IOException, Failure, InterruptedException {
         var fields = Fields.builder()
                 .add("consumerGroup", group(group))
@@ -126,7 +128,7 @@ record Contents(int topics, int groups, int queues) {
 
     /// Action for one number, over a connection.
     private interface Step {
-        void run(WireClient client, int number) throws IOException, Failure, InterruptedException;
+        void run(RemotingClient client, int number) throws IOException, Failure, InterruptedException;
     }
 
     /// Does it for all numbers, over several connections to one node.
@@ -135,7 +137,7 @@ record Contents(int topics, int groups, int queues) {
         for (int part = 0; part < CONNECTIONS; part++) {
             int first = part;
             parts.add(() -> {
-                try (var client = WireClient.connect(address, PATIENCE)) {
+                try (var client = OwnCredentials.connect(address, PATIENCE)) {
                     for (int number = first; number < count; number += CONNECTIONS) step.run(client, number);
                 }
                 return first;
@@ -150,11 +152,11 @@ record Contents(int topics, int groups, int queues) {
     }
 
     /// Again while it is refused, as when a broker name changes its leader: to do it twice does no harm.
-    private static void ask(WireClient client, int code, Fields fields, MemorySegment body)
+    private static void ask(RemotingClient client, int code, Fields fields, MemorySegment body)
             throws IOException, Failure, InterruptedException {
         var answer = Polling.ask(
                 PATIENCE, PAUSE, () -> client.ask(code, fields, body), said -> said.code() == ResponseCode.SUCCESS);
-        ClusterAdmin.checked(client.address(), code, answer);
+        Requests.checked(client.address(), code, answer);
     }
 
     private static Failure unreachable(Address address, Exception why) {

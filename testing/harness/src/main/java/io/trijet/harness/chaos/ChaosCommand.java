@@ -2,13 +2,13 @@
 package io.trijet.harness.chaos;
 
 import io.trijet.harness.chaos.ChaosResult.Verdict;
-import io.trijet.harness.chaos.fault.FaultKind;
 import io.trijet.harness.chaos.scenario.Catalogue;
 import io.trijet.harness.chaos.scenario.RandomScenario;
 import io.trijet.harness.chaos.scenario.Scenario;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.SecurityOptions;
 import io.trijet.harness.cluster.TemporaryPlace;
+import io.trijet.harness.fault.FaultKind;
 import io.trijet.protocol.text.TextTable;
 import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.ExitCode;
@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
 /// `trijet chaos`: breaks a cluster of its own in every way there is, and says what became of the promises.
 @Command(
         name = "chaos",
+        header = "Inject faults into a cluster, and check its guarantees",
         description = {
             "Starts a cluster of its own, lets official producers and consumers work on it, breaks things, heals them, reads",
             "everything back from every replica, and judges it: lost, duplicated, reordered, gaps, offsets that went back,",

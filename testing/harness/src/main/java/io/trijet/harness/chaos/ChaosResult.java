@@ -6,6 +6,7 @@ import io.trijet.harness.chaos.judge.Findings;
 import io.trijet.harness.chaos.judge.OrderHistory;
 import io.trijet.harness.evidence.DeferredMessage;
 import io.trijet.harness.evidence.DeferredMessage.Fate;
+import io.trijet.harness.trial.RunLog;
 import io.trijet.harness.workload.OrderApplication;
 import java.util.List;
 import java.util.Locale;

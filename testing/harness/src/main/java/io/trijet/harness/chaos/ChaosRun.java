@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.chaos;
 
-import io.trijet.harness.chaos.RunLog.Records;
-import io.trijet.harness.chaos.TermWatch.StabilityCheck;
-import io.trijet.harness.chaos.fault.ClockJump;
-import io.trijet.harness.chaos.fault.ClusterUnderTest;
+import io.trijet.harness.chaos.ChaosResult.FaultSpan;
 import io.trijet.harness.chaos.judge.Judge.History;
 import io.trijet.harness.chaos.judge.OrderHistory;
 import io.trijet.harness.chaos.judge.PopHistory;
@@ -15,7 +12,6 @@ import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan.Flush;
 import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.cluster.NodeCommand;
-import io.trijet.harness.cluster.PeerAddresses;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.MessageBody;
 import io.trijet.harness.evidence.MessagePlace;
@@ -24,19 +20,18 @@ import io.trijet.harness.evidence.QueueName;
 import io.trijet.harness.evidence.ReadBack;
 import io.trijet.harness.evidence.SentMessage;
 import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.fault.ClockJump;
 import io.trijet.harness.grpc.GrpcAccess;
 import io.trijet.harness.machine.Prerequisite;
-import io.trijet.harness.relay.Relays;
 import io.trijet.harness.rounds.Polling;
+import io.trijet.harness.rounds.RepeatedTask;
+import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.ConsumingApplication;
 import io.trijet.harness.workload.ConsumingApplication.Subscription;
 import io.trijet.harness.workload.OrderApplication;
 import io.trijet.harness.workload.PoppingApplication;
 import io.trijet.harness.workload.SendingApplication;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
 import io.trijet.tools.exit.Failure;
-import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.OwnCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,6 +71,7 @@ final class ChaosRun {
     /// A message that was popped by a call whose answer got lost comes again after a minute.
     private static final Duration POPPING_IS_PATIENT_FOR = Duration.ofSeconds(75);
     private static final Duration SAFE_EVERYWHERE_WITHIN = Duration.ofSeconds(15);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
     private static final Duration POLL = Duration.ofMillis(100);
     /// Segments are full soon, and what rots is read again soon. Producers are asked about their transactions until
     /// they answer.
@@ -92,7 +88,6 @@ final class ChaosRun {
     private final Path below;
     private final Map<String, String> settings;
     private final Consumer<String> progress;
-    private RunLog runLog;
 
     /// `settings` are further keys of the nodes' configuration.
     ChaosRun(Scenario scenario, ClusterMode mode, Path below, Map<String, String> settings, Consumer<String> progress) {
@@ -102,24 +97,16 @@ final class ChaosRun {
         this.settings = new TreeMap<>(SETTINGS);
         this.settings.putAll(settings);
         this.progress = progress;
-        this.runLog = new RunLog(progress);
     }
 
     ChaosResult run() throws Failure, IOException, InterruptedException {
-        var shape = ClusterShape.of(mode, Flush.SYNC);
-        var relays = new Relays();
-        // Relays run in this process: where it gets no processor time they would be silent for all members at
-        // once.
-        var ways = scenario.breaksLinks() ? relays : PeerAddresses.direct();
-        var wish = new TemporaryCluster.Wish(shape, below, "trijet-chaos-", ways, settings);
-        try (relays;
-                var cluster = TemporaryCluster.start(wish, command())) {
-            try {
-                return on(cluster, relays);
-            } finally {
-                Records.keep(cluster, below, scenario.name() + "-" + mode.word());
-            }
-        }
+        var directory = TemporaryCluster.place(below, "trijet-chaos-");
+        var setup = new Trial.Setup(
+                ClusterShape.of(mode, Flush.SYNC), directory, settings, scenario.breaksLinks(), command());
+        return Trial.run(setup, progress, trial -> {
+            trial.cluster().keepLogsIn(below.resolve("trijet-chaos-logs").resolve(scenario.name() + "-" + mode.word()));
+            return on(trial);
+        });
     }
 
     private NodeCommand command() throws IOException {
@@ -127,14 +114,12 @@ final class ChaosRun {
         return scenario.needs().contains(Prerequisite.FAKETIME) ? ClockJump.command(usual, below) : usual;
     }
 
-    private ChaosResult on(TemporaryCluster cluster, Relays relays) throws Failure, IOException, InterruptedException {
+    private ChaosResult on(Trial trial) throws Failure, IOException, InterruptedException {
+        var cluster = trial.cluster();
         var nameServers = cluster.plan().namesrvAddresses();
-        makeTopic(Connections.admin(nameServers), TOPIC);
-        makeTopic(Connections.admin(nameServers), ORDERS);
-        makeTopic(Connections.admin(nameServers), POPPED);
+        for (var topic : List.of(TOPIC, ORDERS, POPPED)) trial.createTopic(topic, QUEUES);
         var run = SentMessageId.newRun();
-        runLog = new RunLog(progress);
-        var newTopics = new TopicWorkload(cluster.plan(), run);
+        var runLog = trial.log();
         var groups = List.of("chaos-all-" + run, "chaos-tag-" + run);
         var wanted = MessageSelector.bySql(OrderApplication.WANTED);
         var tagA = MessageSelector.byTag(SentMessage.TAG_A);
@@ -142,18 +127,17 @@ final class ChaosRun {
                 var orders = OrderApplication.start(nameServers, ORDERS, run, PACE.pollNameServerMillis());
                 var selecting = consumer(nameServers, ORDERS, "chaos-orders-" + run, wanted, false);
                 var tagged = consumer(nameServers, TOPIC, groups.getLast(), tagA, false);
-                var producers = SendingApplication.startWithKeys(nameServers, TOPIC, run, PACE);
+                var producers = trial.under(SendingApplication.startWithKeys(nameServers, TOPIC, run, PACE));
                 var popping = PoppingApplication.start(grpc(cluster), POPPED, run);
                 var watchman = ConsumerProgress.start(nameServers, new ConsumerProgress.Asked(TOPIC, QUEUES, groups));
-                var terms = TermWatch.start(cluster);
-                var stage = new ClusterUnderTest(cluster, relays, runLog::note)) {
+                var looks = RepeatedTask.resting(BETWEEN_LOOKS, "leaders", cluster.leaders()::all)) {
+            looks.start();
             awaitBegun(List.of(all, tagged, selecting), producers);
-            var steps = new StepRunner(stage, newTopics, new StabilityCheck(terms, producers), runLog);
-            for (var step : scenario.steps()) steps.take(step);
-            steps.heal();
-            stage.settle();
-            runLog.note("all is healed and in sync");
-            Thread.sleep(COOL_DOWN);
+            trial.hold(WARM_UP);
+            runLog.note("sent and consumed: " + producers.acknowledgedCount());
+            trial.play(scenario.steps());
+            trial.play("heal, settle");
+            trial.hold(COOL_DOWN);
             var sent = producers.stop();
             orders.stop();
             var popped = popping.stop();
@@ -170,9 +154,9 @@ final class ChaosRun {
                             .flatMap(each -> each.deliveries().stream())
                             .toList(),
                     watchman.seen(),
-                    terms.contested(),
-                    newTopics.gone(),
-                    terms.wasLeaderAlone(),
+                    cluster.leaders().contested(),
+                    trial.newTopics().gone(),
+                    cluster.termLeaders().wasLeaderAlone(),
                     Proof.areIdentical(cluster.plan(), cluster.http()),
                     groups,
                     tagged.group(),
@@ -183,7 +167,11 @@ final class ChaosRun {
                     scenario,
                     mode,
                     history,
-                    new RunJudgement.RunCourse(runLog, steps.spans(sent), stage, newTopics.isVoid()));
+                    new RunJudgement.RunCourse(
+                            runLog,
+                            spans(trial, sent),
+                            trial.scene(),
+                            trial.newTopics().isVoid()));
         }
     }
 
@@ -206,12 +194,24 @@ final class ChaosRun {
                 .toList();
     }
 
-    /// On a busy machine the leaders may change just then, and nobody knows what became of the first try.
-    private static void makeTopic(ClusterAdmin admin, String topic) throws Failure, InterruptedException {
-        Polling.retry(BEGINS_WITHIN, POLL, () -> admin.createTopic(topic, QUEUES, Permission.READ_WRITE));
+    /// When what was broken, and for how long nobody could send until the next fault.
+    private static List<FaultSpan> spans(Trial trial, List<SentMessage> sent)
+            throws ClusterException, IOException, InterruptedException {
+        var spans = new ArrayList<FaultSpan>();
+        long until = System.nanoTime();
+        for (var fault : trial.faults().reversed()) {
+            spans.addFirst(new FaultSpan(
+                    fault.what(),
+                    trial.log().seconds(fault.atNanos()),
+                    trial.log().seconds(fault.healedNanos()),
+                    fault.hasBitten(),
+                    OutageTimes.longestMillis(sent, fault.atNanos(), until)));
+            until = fault.atNanos();
+        }
+        return spans;
     }
 
-    private void awaitBegun(List<ConsumingApplication> consumers, SendingApplication producers)
+    private static void awaitBegun(List<ConsumingApplication> consumers, SendingApplication producers)
             throws ClusterException, InterruptedException {
         boolean hasBegun = Polling.until(
                 BEGINS_WITHIN,
@@ -223,8 +223,6 @@ final class ChaosRun {
                     "before anything was broken, within " + BEGINS_WITHIN.toSeconds() + " s: " + producers.told() + "; "
                             + consumers.stream().map(ConsumingApplication::told).collect(Collectors.joining(", ")),
                     "look at the nodes' logs");
-        Thread.sleep(WARM_UP);
-        runLog.note("sent and consumed: " + producers.acknowledgedCount());
     }
 
     /// Followers hear a moment later than the leader that the last messages are safe.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.chaos;
 
+import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
 import io.trijet.harness.chaos.judge.Seen;
 import io.trijet.harness.evidence.QueueName;
@@ -11,7 +12,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.tools.cli.Connections;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
-import io.trijet.tools.wire.WireClient;
+import io.trijet.tools.wire.OwnCredentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class ConsumerProgress implements AutoCloseable {
     }
 
     private void look(String broker, Address leader) {
-        try (var client = WireClient.connect(leader, PATIENCE)) {
+        try (var client = OwnCredentials.connect(leader, PATIENCE)) {
             for (int queue = 0; queue < asked.queues(); queue++)
                 look(client, new QueueName(asked.topic(), broker, queue));
         } catch (IOException e) {
@@ -59,7 +60,7 @@ final class ConsumerProgress implements AutoCloseable {
         }
     }
 
-    private void look(WireClient client, QueueName queue) throws IOException {
+    private void look(RemotingClient client, QueueName queue) throws IOException {
         for (var group : asked.groups()) {
             long committed = offset(
                     client, RequestCode.QUERY_CONSUMER_OFFSET, fields(queue).add("consumerGroup", group));
@@ -76,7 +77,7 @@ final class ConsumerProgress implements AutoCloseable {
     }
 
     /// -1 if it does not say.
-    private static long offset(WireClient client, int code, Fields.Builder fields) throws IOException {
+    private static long offset(RemotingClient client, int code, Fields.Builder fields) throws IOException {
         var answer = client.ask(code, fields.build());
         if (answer.code() == ResponseCode.QUERY_NOT_FOUND) return 0;
         var offset = answer.fields().get("offset");

@@ -5,7 +5,6 @@ import io.trijet.harness.chaos.ChaosResult.FaultSpan;
 import io.trijet.harness.chaos.ChaosResult.Refusal;
 import io.trijet.harness.chaos.ChaosResult.Sends;
 import io.trijet.harness.chaos.ChaosResult.Verdict;
-import io.trijet.harness.chaos.fault.ClusterUnderTest;
 import io.trijet.harness.chaos.judge.Findings;
 import io.trijet.harness.chaos.judge.Findings.Promise;
 import io.trijet.harness.chaos.judge.Judge;
@@ -13,6 +12,8 @@ import io.trijet.harness.chaos.judge.Judge.History;
 import io.trijet.harness.chaos.scenario.Scenario;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.evidence.SentMessage;
+import io.trijet.harness.fault.FaultScene;
+import io.trijet.harness.trial.RunLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -29,7 +30,7 @@ final class RunJudgement {
 
     /// Events of a run besides the history that the judge checks.
     /// `nothingFounded`: topics were to be made, and none was.
-    record RunCourse(RunLog runLog, List<FaultSpan> faults, ClusterUnderTest stage, boolean nothingFounded) {
+    record RunCourse(RunLog runLog, List<FaultSpan> faults, FaultScene stage, boolean nothingFounded) {
         boolean isVoid(boolean mayMiss) {
             if (mayMiss) return faults.stream().noneMatch(FaultSpan::bit);
             return nothingFounded || !faults.stream().allMatch(FaultSpan::bit);

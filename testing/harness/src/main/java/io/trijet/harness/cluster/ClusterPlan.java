@@ -39,6 +39,13 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
         return new ClusterPlan(cluster, shape, directory, nodes.subList(0, count));
     }
 
+    /// The same cluster with its first nodes at these addresses.
+    ClusterPlan on(List<String> hosts) {
+        var moved = new ArrayList<>(nodes);
+        for (int i = 0; i < hosts.size(); i++) moved.set(i, nodes.get(i).on(hosts.get(i)));
+        return new ClusterPlan(cluster, shape, directory, moved);
+    }
+
     /// The same cluster under another name.
     ClusterPlan named(String name) {
         return new ClusterPlan(name, shape, directory, nodes);
@@ -87,6 +94,11 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
                 directory.resolve("logs").resolve(name + ".log"));
     }
 
+    /// All nodes but this one.
+    public List<NodePlan> others(NodePlan node) {
+        return nodes.stream().filter(other -> !other.equals(node)).toList();
+    }
+
     public Optional<NodePlan> node(String name) {
         return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
     }
@@ -99,6 +111,11 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
     /// What a client of version 5 is given: all nodes, so that it outlives any of them.
     public String grpcEndpoints() {
         return nodes.stream().map(NodePlan::grpcAddress).collect(Collectors.joining(";"));
+    }
+
+    /// For `--node-urls`.
+    public String nodeUrls() {
+        return nodes.stream().map(node -> "http://" + node.httpAddress()).collect(Collectors.joining(","));
     }
 
     /// `n0@host:port,…` as clients reach them.

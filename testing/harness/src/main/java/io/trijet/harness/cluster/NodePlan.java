@@ -31,6 +31,10 @@ public record NodePlan(
     /// Where all nodes of a cluster on this machine are.
     public static final String HOST = "127.0.0.1";
 
+    NodePlan on(String other) {
+        return new NodePlan(name, other, broker, groups, member, namesrv, grpc, http, data, configFile, logFile);
+    }
+
     public String brokerAddress() {
         return host + ":" + broker;
     }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,51 +19,69 @@ import java.util.UUID;
 /// it.
 public final class TemporaryCluster implements AutoCloseable {
     private final PortBlock ports;
-    private final ClusterPlan plan;
+    private final List<String> hosts;
     private final ClusterDirectory directory;
     private final NodeProcesses processes;
     private final CleanUp cleanUp;
+    private final TermLeaders termLeaders = new TermLeaders();
+    private volatile ClusterPlan plan;
+    private Optional<Path> keptLogs = Optional.empty();
     private boolean isRemoved;
 
-    private TemporaryCluster(PortBlock ports, Wish wish, Path place, NodeCommand command) {
+    private TemporaryCluster(PortBlock ports, Wish wish, NodeCommand command) {
         this.ports = ports;
-        this.plan = ClusterPlan.of(wish.shape(), place, PortPlan.startingAt(ports.first()));
-        this.directory = new ClusterDirectory(place, wish.ways(), wish.settings());
+        this.hosts = wish.hosts();
+        this.plan = plan(wish.shape(), wish.directory());
+        this.directory = new ClusterDirectory(wish.directory(), wish.ways(), wish.settings());
         // Nobody tells a watchdog of a pause.
         this.processes = new NodeProcesses(command, NodeProcess::isAlive);
         this.cleanUp = CleanUp.of("remove-cluster", this::remove);
     }
 
-    /// Requested cluster: its shape, the directory that its own is made in, the beginning of that one's name,
-    /// how members reach each other, and the configuration keys that are other than usual.
+    private ClusterPlan plan(ClusterShape shape, Path place) {
+        return ClusterPlan.of(shape, place, PortPlan.startingAt(ports.first())).on(hosts);
+    }
+
+    /// Requested cluster: its shape, its directory, how members reach each other, the configuration keys that are other
+    /// than usual, and the nodes' addresses if they are not on loopback. The directory may hold a stopped cluster.
     public record Wish(
-            ClusterShape shape, Path below, String prefix, PeerAddresses ways, Map<String, String> settings) {
+            ClusterShape shape, Path directory, PeerAddresses ways, Map<String, String> settings, List<String> hosts) {
         public Wish {
             settings = Map.copyOf(settings);
+            hosts = List.copyOf(hosts);
         }
 
-        /// Nothing other than usual.
-        public Wish(ClusterShape shape, Path below, String prefix, PeerAddresses ways) {
-            this(shape, below, prefix, ways, Map.of());
+        /// On loopback.
+        public Wish(ClusterShape shape, Path directory, PeerAddresses ways, Map<String, String> settings) {
+            this(shape, directory, ways, settings, List.of());
         }
     }
 
     /// The usual nodes, which reach each other directly, with these keys of their configuration.
     public static TemporaryCluster start(ClusterShape shape, Path below, String prefix, Map<String, String> settings)
             throws ClusterException, InterruptedException {
-        var wish = new Wish(shape, below, prefix, PeerAddresses.direct(), settings);
+        var wish = new Wish(shape, place(below, prefix), PeerAddresses.direct(), settings);
         return start(wish, NodeCommand.ofThisProcess());
     }
 
     /// Forms it, starts all nodes, and waits until each group has a leader and everyone is in sync.
     public static TemporaryCluster start(Wish wish, NodeCommand command) throws ClusterException, InterruptedException {
-        var cluster = new TemporaryCluster(PortBlock.claim(), wish, place(wish.below(), wish.prefix()), command);
+        var cluster = formatted(wish, command);
+        try {
+            cluster.bringBack();
+            return cluster;
+        } catch (ClusterException | InterruptedException | RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
+    /// Forms it, and starts nothing.
+    public static TemporaryCluster formatted(Wish wish, NodeCommand command)
+            throws ClusterException, InterruptedException {
+        var cluster = new TemporaryCluster(PortBlock.claim(), wish, command);
         try {
             cluster.form();
-            try (var line = StartLine.onError()) {
-                cluster.starts(Patience.telling(line)).untilServing(cluster.plan.nodes());
-                cluster.awaitSettled(Patience.telling(line));
-            }
             return cluster;
         } catch (ClusterException | InterruptedException | RuntimeException e) {
             cluster.close();
@@ -90,7 +107,6 @@ public final class TemporaryCluster implements AutoCloseable {
         requireThere();
         create(directory.path());
         directory.prepare(plan, processes.command());
-        for (var node : plan.nodes()) processes.launch(node);
     }
 
     private void requireThere() throws ClusterException {
@@ -119,17 +135,17 @@ public final class TemporaryCluster implements AutoCloseable {
         return processes.get(node);
     }
 
-    /// Starts a node whose process has ended. It is not ready yet.
+    /// Starts a node that does not run. It is not ready yet.
     public synchronized void restart(NodePlan node) throws ClusterException, InterruptedException {
         requireThere();
-        if (process(node).isAlive()) throw new IllegalStateException(node.name() + " runs");
+        if (isAlive(node)) throw new IllegalStateException(node.name() + " runs");
         processes.relaunch(node);
     }
 
     /// Kills a node, and gives it a new, empty disk in the place of its own. It is not started.
     public synchronized void loseDisk(NodePlan node) throws ClusterException, InterruptedException {
         requireThere();
-        process(node).kill();
+        if (isAlive(node)) process(node).kill();
         directory.replaceDisk(node, processes.command());
     }
 
@@ -141,16 +157,61 @@ public final class TemporaryCluster implements AutoCloseable {
         return processes.starts(_ -> false, patience);
     }
 
-    /// Starts the node if it does not run, and waits until everyone is in sync again.
-    public void bringBack(NodePlan node) throws ClusterException, InterruptedException {
-        if (!process(node).isAlive()) restart(node);
-        awaitReady(node);
-        awaitSettled();
+    /// Starts or resumes every node that does not run, and waits until everyone is in sync.
+    public void bringBack() throws ClusterException, InterruptedException {
+        for (var node : plan.nodes()) {
+            if (!isAlive(node)) restart(node);
+            else if (process(node).state() == NodeProcess.State.PAUSED)
+                process(node).resume();
+        }
+        try (var line = StartLine.onError()) {
+            starts(Patience.telling(line)).untilServing(plan.nodes());
+            awaitSettled(Patience.telling(line));
+        }
+    }
+
+    private boolean isAlive(NodePlan node) {
+        return processes.find(node).filter(NodeProcess::isAlive).isPresent();
+    }
+
+    /// Gives so many more nodes their names, ports and places. Configuring and starting them is up to the caller.
+    public synchronized List<NodePlan> extend(int count) {
+        var shape = plan.shape();
+        plan = plan(new ClusterShape(shape.mode(), shape.nodes() + count, shape.groups(), shape.flush()), path());
+        return plan.nodes().subList(shape.nodes(), shape.nodes() + count);
+    }
+
+    /// Who leads now.
+    public Leaders leaders() {
+        return new Leaders(this);
+    }
+
+    /// Who has led, by all that the nodes were asked so far.
+    public TermLeaders termLeaders() {
+        return termLeaders;
+    }
+
+    /// In the end the nodes' logs are copied into this directory, in place of what it holds.
+    public synchronized void keepLogsIn(Path target) {
+        keptLogs = Optional.of(target);
+    }
+
+    private void keepLogs(Path target) throws IOException {
+        ClusterDirectory.deleteTree(target);
+        Files.createDirectories(target);
+        var logs = path().resolve("logs");
+        if (!Files.exists(logs)) return;
+        try (var files = Files.list(logs)) {
+            for (var log : files.filter(Files::isRegularFile).toList())
+                Files.copy(log, target.resolve(log.getFileName()));
+        }
     }
 
     /// What the node says of its groups; empty if it does not answer.
     public Optional<NodeAccount> replication(NodePlan node) throws InterruptedException {
-        return processes.replication(node);
+        var account = processes.replication(node);
+        for (var group : account.map(NodeAccount::groups).orElse(List.of())) termLeaders.note(node.name(), group);
+        return account;
     }
 
     /// Waits until each group has a leader and everyone is in sync.
@@ -172,12 +233,7 @@ public final class TemporaryCluster implements AutoCloseable {
 
     /// The terms of all groups, added up: it grows with every election. Empty unless all nodes answer.
     public OptionalLong terms() throws InterruptedException {
-        var terms = new HashMap<String, Long>();
-        var accounts = accounts();
-        for (var account : accounts)
-            for (var group : account.groups()) terms.merge(group.group(), group.term(), Math::max);
-        long sum = terms.values().stream().mapToLong(Long::longValue).sum();
-        return accounts.isEmpty() ? OptionalLong.empty() : OptionalLong.of(sum);
+        return accounts().isEmpty() ? OptionalLong.empty() : OptionalLong.of(termLeaders.opened());
     }
 
     /// Empty unless all answer.
@@ -197,11 +253,16 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     private synchronized void remove() {
+        if (isRemoved) return;
         isRemoved = true;
         try {
             processes.killAll();
-            directory.discard();
-            Files.deleteIfExists(directory.path());
+            try {
+                if (keptLogs.isPresent()) keepLogs(keptLogs.get());
+            } finally {
+                directory.discard();
+                Files.deleteIfExists(directory.path());
+            }
         } catch (InterruptedException e) {
             // The nodes notice by themselves when this process is gone.
             Thread.currentThread().interrupt();

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
 /// `trijet bench` with all that it can do: with `--compare` it measures the modes beside each other.
 @Command(
         name = "bench",
+        header = "Measure throughput and latency; compare the modes",
         subcommands = {CapacityCommand.class, ReadCommand.class},
         mixinStandardHelpOptions = true,
         description = {

@@ -11,8 +11,6 @@ import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.harness.workload.LeaderProbes;
 import io.trijet.harness.workload.SendingApplication;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// An application sends with the official client; half way the leader is killed (SIGKILL). Nobody helps for a while;
 /// then, if the cluster did not help itself, an operator does, and starts the dead node only where no other can take
 /// over. At the end it runs in any case, and every acknowledged message is looked for.
-public record CrashPass<N>(CrashScene<N> scene, Wish wish) {
+public record CrashPass(CrashScene scene, Wish wish) {
     static final String TOPIC = "trijet-compare";
     private static final String PROBE_TOPIC = "trijet-compare-probe";
     private static final int QUEUES = 8;
@@ -71,36 +69,29 @@ public record CrashPass<N>(CrashScene<N> scene, Wish wish) {
 
     public Outcome run(Progress progress) throws Failure, IOException, InterruptedException {
         var nameServers = scene.nameServers();
-        var admin = Connections.admin(nameServers);
-        admin.createTopic(TOPIC, QUEUES, Permission.READ_WRITE);
-        admin.createTopic(PROBE_TOPIC, 1, Permission.READ_WRITE);
-        scene.awaitTopic(TOPIC);
-        scene.awaitTopic(PROBE_TOPIC);
+        scene.createTopic(TOPIC, QUEUES);
+        scene.createTopic(PROBE_TOPIC, 1);
         try (var traffic = SendingApplication.start(nameServers, TOPIC, SentMessageId.newRun(), wish.pace());
                 var course = RateSeries.start(traffic::acknowledgedCount);
                 var _ = progress.begin("crash", wish.messages(), traffic::acknowledgedCount)) {
             traffic.awaitAcknowledged(wish.messages() / 2, GIVES_UP_WITHOUT_PROGRESS);
             double killedAt = course.seconds();
-            var victim = scene.leader();
-            var after = kill(victim);
+            var after = kill();
             traffic.awaitAcknowledged(wish.messages(), GIVES_UP_WITHOUT_PROGRESS);
             traffic.stop();
-            var points = course.points();
-            scene.bringBack(victim);
-            return outcome(traffic, points, killedAt, after);
+            return outcome(traffic, course.points(), killedAt, after);
         }
     }
 
-    private Switch kill(N victim) throws ClusterException, InterruptedException {
-        var led = scene.groupsLedBy(victim);
-        long killed = System.nanoTime();
-        scene.kill(victim);
-        try (var probes = LeaderProbes.start(PROBE_TOPIC, led, scene.addressesBeside(victim))) {
+    private Switch kill() throws ClusterException, IOException, InterruptedException {
+        var death = scene.killLeader();
+        var led = death.groups();
+        try (var probes = LeaderProbes.start(PROBE_TOPIC, led, death.others())) {
             if (isBack(probes, led, wish.handsOff()))
-                return new Switch(Optional.of(millis(killed, probes, led)), "", Optional.empty());
+                return new Switch(Optional.of(millis(death.atNanos(), probes, led)), "", Optional.empty());
         }
         long acted = System.nanoTime();
-        var help = scene.help(victim);
+        var help = scene.help();
         try (var probes = LeaderProbes.start(PROBE_TOPIC, led, help.addresses())) {
             boolean isBack = isBack(probes, led, AFTER_THE_OPERATOR);
             return new Switch(
@@ -132,7 +123,7 @@ public record CrashPass<N>(CrashScene<N> scene, Wish wish) {
                 traffic.failedCount() - traffic.unknownCount(),
                 traffic.unknownCount(),
                 traffic.firstError(),
-                scene.find(TOPIC, acknowledged),
+                scene.prove(TOPIC, acknowledged),
                 after.afterMillis().isPresent(),
                 after.afterMillis().orElse(null),
                 wish.handsOff().toMillis(),

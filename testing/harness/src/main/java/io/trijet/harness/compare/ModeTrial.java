@@ -8,6 +8,7 @@ import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.compare.CrashScene.PeerScene;
 import io.trijet.harness.peer.RocketMqCluster;
 import io.trijet.harness.peer.RocketMqPlan;
+import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
@@ -65,13 +66,13 @@ public record ModeTrial(ClusterShape shape, Path below, Optional<Path> rocketMq,
 
     private Mishaps brokenCluster(Comparison.Listener listener) throws Failure, InterruptedException {
         var contender = contender();
-        return new RelayedCluster(below, PREFIX).on(shape, (cluster, relays) -> {
+        return Trial.run(Trial.Setup.relayed(shape, below, PREFIX), _ -> {}, trial -> {
             listener.step(contender, "crash", "the leader is killed midway, and every message looked for afterwards");
-            var crash = new CrashPass<>(new Operator(cluster), wish.crash()).run(listener.progress(contender));
+            var crash = new CrashPass(new CrashScene.OwnScene(trial), wish.crash()).run(listener.progress(contender));
             listener.step(contender, "disk", "the leader dies and its disk with it");
-            var disk = new DiskLoss(cluster).run(crash.acknowledged());
+            var disk = new DiskLoss(trial).run(crash.acknowledged());
             listener.step(contender, "split-brain", "the leader is cut off, and both sides are written to");
-            var split = new SplitBrain(cluster, relays).run();
+            var split = new SplitBrain(trial).run();
             return new Mishaps(crash.result(), disk, split);
         });
     }
@@ -79,10 +80,10 @@ public record ModeTrial(ClusterShape shape, Path below, Optional<Path> rocketMq,
     private Mishaps brokenPeer(Path jars, Comparison.Listener listener) throws Failure, InterruptedException {
         listener.step(contender(), "crash", "the master is killed midway, and every message looked for afterwards");
         try (var running = RocketMqCluster.start(shape, below, jars)) {
-            var crash = new CrashPass<>(new PeerScene(running), wish.crash()).run(listener.progress(contender()));
+            var crash = new CrashPass(new PeerScene(running), wish.crash()).run(listener.progress(contender()));
             return new Mishaps(crash.result(), null, null);
         } catch (IOException e) {
-            throw RelayedCluster.unjudged(describe(), e);
+            throw Trial.unjudged(describe(), e);
         }
     }
 }

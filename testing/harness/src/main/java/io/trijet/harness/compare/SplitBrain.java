@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.compare;
 
+import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.NodePlan;
-import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.MessageBody;
 import io.trijet.harness.evidence.MessagePlace;
-import io.trijet.harness.evidence.Proof;
 import io.trijet.harness.evidence.QueueName;
 import io.trijet.harness.evidence.SentMessage;
 import io.trijet.harness.evidence.SentMessageId;
-import io.trijet.harness.relay.Flow;
-import io.trijet.harness.relay.Relays;
-import io.trijet.harness.workload.SendingThreads;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
+import io.trijet.harness.trial.Trial;
+import io.trijet.harness.workload.SendingApplication;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.AckStatus;
 import io.trijet.tools.wire.PlainSend;
@@ -21,19 +17,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// The leader is cut off from all other members, clients still reach both sides and write to both. Where nobody is
 /// elected an operator, who believes the leader dead, promotes one of the others. Then the cut is healed.
-public record SplitBrain(TemporaryCluster cluster, Relays relays) {
+public record SplitBrain(Trial trial) {
     private static final String TOPIC = "trijet-compare-split";
     private static final String OLD_SIDE = "000000000001";
     private static final String NEW_SIDE = "000000000002";
     private static final int BODY_BYTES = 256;
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(1);
     private static final Duration BETWEEN_SENDS = Duration.ofMillis(10);
-    private static final Duration BEFORE_THE_OPERATOR = Duration.ofSeconds(2);
-    private static final Duration CUT_FOR = Duration.ofSeconds(6);
 
     /// Number of sends that each side acknowledged while cut, `oldSideLate` of them after the new side had begun
     /// to: then there were two writers. `lost`: acknowledged by either, and not on every replica after healing.
@@ -45,30 +38,20 @@ public record SplitBrain(TemporaryCluster cluster, Relays relays) {
     }
 
     public Result run() throws Failure, IOException, InterruptedException {
-        if (cluster.plan().nodes().size() == 1) return Result.notTried("one node");
-        Connections.admin(cluster.plan().namesrvAddresses()).createTopic(TOPIC, 1, Permission.READ_WRITE);
-        var operator = new Operator(cluster);
-        var old = operator.leader();
-        var sent = new ConcurrentLinkedQueue<SentMessage>();
-        var clients = new SendingThreads(BETWEEN_SENDS, sent::add);
-        relays.set(Relays.Settings.isolating(old.name()));
-        try {
-            launch(clients, old);
-            Thread.sleep(BEFORE_THE_OPERATOR);
-            if (!operator.isElected()) operator.promoteInPlaceOf(old);
-            Thread.sleep(CUT_FOR.minus(BEFORE_THE_OPERATOR));
-            clients.stop();
-        } finally {
-            clients.interrupt();
-            relays.set(_ -> Flow.Setting.UNTOUCHED);
+        if (trial.plan().nodes().size() == 1) return Result.notTried("one node");
+        trial.createTopic(TOPIC, 1);
+        try (var clients = new SendingApplication(BETWEEN_SENDS)) {
+            trial.play("settle, isolate leader");
+            launch(clients, trial.last().node());
+            trial.play("hold 2, promote, hold 4");
+            return result(
+                    clients.stop().stream().filter(SentMessage::isAcknowledged).toList());
         }
-        cluster.awaitSettled();
-        return result(sent.stream().filter(SentMessage::isAcknowledged).toList());
     }
 
     /// One client for each node, which reaches only that.
-    private void launch(SendingThreads clients, NodePlan old) {
-        var nodes = cluster.plan().nodes();
+    private void launch(SendingApplication clients, NodePlan old) {
+        var nodes = trial.plan().nodes();
         for (int i = 0; i < nodes.size(); i++) {
             int stream = i;
             var node = nodes.get(i);
@@ -78,7 +61,7 @@ public record SplitBrain(TemporaryCluster cluster, Relays relays) {
     }
 
     private SentMessage send(SentMessageId id, NodePlan node) {
-        var group = cluster.plan().firstGroup();
+        var group = trial.plan().firstGroup();
         long began = System.nanoTime();
         try {
             var answer = new PlainSend(TOPIC, group, ANSWERS_WITHIN)
@@ -92,13 +75,13 @@ public record SplitBrain(TemporaryCluster cluster, Relays relays) {
         }
     }
 
-    private Result result(List<SentMessage> acknowledged) throws IOException, InterruptedException {
+    private Result result(List<SentMessage> acknowledged) throws ClusterException, IOException, InterruptedException {
         var oldSide = of(OLD_SIDE, acknowledged);
         var newSide = of(NEW_SIDE, acknowledged);
         long began = newSide.stream().mapToLong(SentMessage::endedNanos).min().orElse(Long.MAX_VALUE);
         long late = oldSide.stream().filter(one -> one.beganNanos() > began).count();
         var all = acknowledged.stream().map(SentMessage::acknowledged).toList();
-        var proof = Proof.of(cluster.plan(), cluster.http(), TOPIC, all);
+        var proof = trial.prove(TOPIC, all);
         return new Result(true, "", oldSide.size(), newSide.size(), late, late > 0, proof.lost());
     }
 

@@ -20,6 +20,13 @@ public record SentMessage(
         String why) {
     public static final String TAG_A = "TagA";
 
+    /// A send that ends now, by a client that reports neither places nor attempts. Acknowledged if `failure` is empty;
+    /// else any of the client's tries can have left a copy.
+    public static SentMessage unplaced(SentMessageId id, long beganNanos, String failure) {
+        var outcome = failure.isEmpty() ? AckStatus.ACKNOWLEDGED : AckStatus.UNKNOWN;
+        return new SentMessage(id, outcome, Optional.empty(), "", 1, beganNanos, System.nanoTime(), failure);
+    }
+
     public boolean isAcknowledged() {
         return outcome == AckStatus.ACKNOWLEDGED;
     }

@@ -5,10 +5,11 @@ import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.ClusterShape;
+import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.cluster.SecurityOptions;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.cluster.TemporaryPlace;
-import io.trijet.harness.failover.LeaderFaultInjector.FailoverFault;
+import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.tools.cli.Output;
 import io.trijet.tools.exit.ExitCode;
@@ -16,6 +17,7 @@ import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Option;
 /// `trijet failover`: what a switch to another leader costs, measured again and again.
 @Command(
         name = "failover",
+        header = "Measure what a failover costs clients",
         description = {
             "Strikes the busiest leader of a raft cluster of its own, again and again, while the unmodified official",
             "client sends and consumes with its default settings; measures the outage and reads everything back.",
@@ -112,15 +115,12 @@ public final class FailoverCommand implements Callable<Integer> {
         var settings = Failure.checked(this::settings, HINT);
         output.tell("starting a cluster of " + shape.describe() + " ...");
         var below = place.path();
-        var results = new ArrayList<TrialResult>();
-        try (var files = security.open(below);
-                var cluster = TemporaryCluster.start(
-                        shape, below, "trijet-failover-", files.security().settings())) {
-            for (int number = 1; isFinished && number <= trials; number++) {
-                var result = trial(cluster, settings, number);
-                output.tell(line(result));
-                results.add(result);
-            }
+        List<TrialResult> results;
+        try (var files = security.open(below)) {
+            var directory = TemporaryCluster.place(below, "trijet-failover-");
+            var setup =
+                    new Trial.Setup(shape, directory, files.security().settings(), false, NodeCommand.ofThisProcess());
+            results = Trial.run(setup, output::tell, trial -> trials(new FailoverTrial(trial, settings)));
         }
         var report = Report.of(output.typed(), shape.describe(), client(), results);
         output.print(report, report::toText);
@@ -128,11 +128,19 @@ public final class FailoverCommand implements Callable<Integer> {
         return isSound && isFinished ? ExitCode.DONE : ExitCode.NO;
     }
 
+    private List<TrialResult> trials(FailoverTrial trial) throws Failure, IOException, InterruptedException {
+        var results = new ArrayList<TrialResult>();
+        for (int number = 1; isFinished && number <= trials; number++) {
+            results.add(trial(trial, number));
+            output.tell(line(results.getLast()));
+        }
+        return results;
+    }
+
     /// One that cannot be finished is the last: the cluster is not what the next would need.
-    private TrialResult trial(TemporaryCluster cluster, FailoverTrial.Settings settings, int number)
-            throws Failure, IOException, InterruptedException {
+    private TrialResult trial(FailoverTrial trial, int number) throws Failure, IOException, InterruptedException {
         try {
-            return new FailoverTrial(cluster, settings, output::tell).run(number);
+            return trial.run(number);
         } catch (ClusterException e) {
             isFinished = false;
             return TrialResult.voided(number, "it could not be finished: " + e.getMessage());

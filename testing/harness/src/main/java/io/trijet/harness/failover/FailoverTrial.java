@@ -5,27 +5,24 @@ import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.Acknowledged;
-import io.trijet.harness.evidence.Proof;
 import io.trijet.harness.evidence.SentMessageId;
-import io.trijet.harness.failover.LeaderFaultInjector.FailoverFault;
-import io.trijet.harness.failover.LeaderFaultInjector.InjectedFault;
 import io.trijet.harness.failover.TrialResult.ConsumerResult;
 import io.trijet.harness.failover.TrialResult.GroupResult;
 import io.trijet.harness.rounds.Polling;
+import io.trijet.harness.trial.ClusterWatchdog;
+import io.trijet.harness.trial.Fault;
+import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.ConsumingApplication;
 import io.trijet.harness.workload.ConsumingApplication.Subscription;
 import io.trijet.harness.workload.LeaderProbes;
 import io.trijet.harness.workload.SendingApplication;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
-import io.trijet.tools.cluster.RollingRestart;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.function.Consumer;
 import org.apache.rocketmq.client.consumer.MessageSelector;
 
 /// One fault from beginning to end: a cluster at rest, an application that sends, the fault, what it cost,
@@ -46,11 +43,9 @@ final class FailoverTrial {
     private static final Duration CONSUMER_IS_BACK_WITHIN = Duration.ofSeconds(45);
     private static final Duration CONSUMER_IS_PATIENT_FOR = Duration.ofSeconds(60);
 
+    private final Trial trial;
     private final TemporaryCluster cluster;
     private final Settings settings;
-    private final Consumer<String> progress;
-    private final LeaderWatch observation;
-    private final LeaderFaultInjector injector;
 
     /// Settings of a trial. `observe`: how long to go on after the fault, at least.
     /// `pause`: how long a paused node stays so. `restart`: the dead node is started again at once,
@@ -63,23 +58,22 @@ final class FailoverTrial {
             boolean restart,
             boolean watchdog) {}
 
-    FailoverTrial(TemporaryCluster cluster, Settings settings, Consumer<String> progress) {
-        this.cluster = cluster;
+    FailoverTrial(Trial trial, Settings settings) {
+        this.trial = trial;
+        this.cluster = trial.cluster();
         this.settings = settings;
-        this.progress = progress;
-        this.observation = new LeaderWatch(cluster);
-        this.injector = new LeaderFaultInjector(cluster, settings.fault());
     }
 
     TrialResult run(int number) throws Failure, IOException, InterruptedException {
         cluster.awaitSettled();
         awaitBalanced();
         var topic = "failover-" + number;
-        createTopics(topic);
+        trial.createTopic(topic, QUEUES);
+        trial.createTopic(PROBE_TOPIC, 1);
         var nameServers = cluster.plan().namesrvAddresses();
         var run = SentMessageId.newRun();
         var pace = settings.traffic();
-        try (var guard = ClusterWatchdog.start(cluster, settings.watchdog());
+        try (var _ = ClusterWatchdog.start(cluster, settings.watchdog());
                 var consumption = ConsumingApplication.start(
                         nameServers,
                         new Subscription(
@@ -88,25 +82,19 @@ final class FailoverTrial {
                                 MessageSelector.byTag("*"),
                                 false,
                                 pace.pollNameServerMillis()));
-                var traffic = SendingApplication.start(nameServers, topic, run, pace)) {
-            Thread.sleep(WARM_UP);
+                var traffic = trial.send(topic, pace)) {
+            trial.hold(WARM_UP);
             if (traffic.acknowledgedCount() == 0)
                 return TrialResult.voided(number, "nothing was acknowledged before the fault: " + traffic.firstError());
             if (!consumption.hasHeardOf(cluster.plan().groups()))
                 return TrialResult.voided(number, "the consumer did not get messages of every group before the fault");
             var taking = new Taking(number, topic, traffic, consumption);
-            return settings.fault() == FailoverFault.ROLLING ? rolling(taking) : struck(taking, guard);
+            return settings.fault() == FailoverFault.ROLLING ? rolling(taking) : struck(taking);
         }
     }
 
     /// The trial that is going on.
     private record Taking(int number, String topic, SendingApplication traffic, ConsumingApplication consumption) {}
-
-    private void createTopics(String topic) throws Failure {
-        var admin = Connections.admin(cluster.plan().namesrvAddresses());
-        admin.createTopic(topic, QUEUES, Permission.READ_WRITE);
-        admin.createTopic(PROBE_TOPIC, 1, Permission.READ_WRITE);
-    }
 
     /// Waits, not for ever, until every group is back with the node that is preferred to lead it: so that
     /// trials begin alike, and no planned hand-over falls into one.
@@ -115,7 +103,7 @@ final class FailoverTrial {
     }
 
     private boolean isBalanced() throws InterruptedException {
-        var leaders = observation.leaders();
+        var leaders = cluster.leaders().all();
         var nodes = cluster.plan().nodes();
         var groups = cluster.plan().groups();
         for (int i = 0; i < groups.size(); i++) {
@@ -127,102 +115,79 @@ final class FailoverTrial {
 
     // ---- One node is struck
 
-    private TrialResult struck(Taking taking, ClusterWatchdog guard)
-            throws ClusterException, IOException, InterruptedException {
-        int number = taking.number();
-        // What the one that is struck knows of itself is gone afterwards.
-        observation.look();
-        var strike = injector.strike(observation, taking.traffic().byGroup());
-        if (strike.isEmpty()) return TrialResult.voided(number, "nobody led a group when the fault was due");
-        var struck = strike.get();
-        var name = struck.node().name();
-        progress.accept("trial " + number + ": " + settings.fault() + " " + name + ", which led "
-                + String.join(", ", struck.led().keySet()));
-        if (!injector.hasBitten(struck)) {
-            injector.repair(struck);
-            return TrialResult.voided(number, "the fault did not bite: " + name + " went on");
+    private TrialResult struck(Taking taking) throws ClusterException, IOException, InterruptedException {
+        trial.play(settings.fault().steps());
+        var fault = trial.last();
+        var name = fault.node().name();
+        var groups = fault.led().keySet();
+        if (groups.isEmpty() || !fault.hasBitten()) {
+            trial.play("heal, settle");
+            return TrialResult.voided(
+                    taking.number(),
+                    groups.isEmpty()
+                            ? "nobody led a group when the fault was due"
+                            : "the fault did not bite: " + name + " went on");
         }
-        var live = cluster.plan().nodes().stream()
-                .filter(node -> !node.equals(struck.node()))
+        var live = cluster.plan().others(fault.node()).stream()
                 .map(NodePlan::brokerAddress)
                 .toList();
-        try (var probes = LeaderProbes.start(PROBE_TOPIC, struck.led().keySet(), live)) {
-            boolean isConsumerBack = endure(struck, probes, guard, taking.consumption());
-            var watch = new ConsumerResult.Watch(
-                    struck.led().keySet(), struck.atNanos(), System.nanoTime(), isConsumerBack);
+        try (var probes = LeaderProbes.start(PROBE_TOPIC, groups, live)) {
+            var acknowledged = taking.traffic().byGroup();
+            var busiest = Collections.max(groups, Comparator.comparing(group -> acknowledged.getOrDefault(group, 0L)));
+            var change = new SwitchWatch(cluster, fault, busiest);
+            boolean isConsumerBack = endure(fault, probes, change, taking.consumption());
+            var watch = new ConsumerResult.Watch(groups, fault.atNanos(), System.nanoTime(), isConsumerBack);
             taking.traffic().stop();
-            injector.repair(struck);
-            observation.look(struck);
-            long underWay = taking.traffic().failedBegunBefore(struck.atNanos() + NOTICED.toNanos());
-            return result(taking, name, watch, new Account(groups(struck, probes), phases(struck, probes), underWay));
+            trial.play("heal, settle");
+            change.look();
+            long underWay = taking.traffic().failedBegunBefore(fault.atNanos() + NOTICED.toNanos());
+            return result(
+                    taking,
+                    name,
+                    watch,
+                    new Account(groups(fault, probes), change.phases(probes.firstNanos(busiest)), underWay));
         }
     }
 
     /// Until it is over: the least time has passed, and every group answered and reached the consumer, or was
     /// waited for long enough. True if all of them reached the consumer.
-    private boolean endure(
-            InjectedFault strike, LeaderProbes probes, ClusterWatchdog guard, ConsumingApplication consumption)
-            throws ClusterException, InterruptedException {
-        boolean isPaused = settings.fault() == FailoverFault.PAUSE && !guard.isOn();
+    private boolean endure(Fault fault, LeaderProbes probes, SwitchWatch change, ConsumingApplication consumption)
+            throws ClusterException, IOException, InterruptedException {
+        boolean isPaused = settings.fault() == FailoverFault.PAUSE && !settings.watchdog();
         var least = isPaused ? settings.pause().plus(AFTER_THE_PAUSE) : settings.observe();
         long longest = Math.max(PATIENCE * least.toNanos(), CONSUMER_IS_BACK_WITHIN.toNanos());
-        boolean mayRestart = settings.restart() || guard.isOn();
         while (true) {
-            long passed = System.nanoTime() - strike.atNanos();
-            if (isPaused && passed >= settings.pause().toNanos()) {
-                injector.resume(strike);
-                isPaused = false;
-            }
-            if (mayRestart && injector.isDead(strike)) cluster.restart(strike.node());
-            observation.look(strike);
-            boolean isBack =
-                    strike.led().keySet().stream().allMatch(group -> isBack(strike, group, probes, consumption));
+            long passed = System.nanoTime() - fault.atNanos();
+            if (settings.restart() || (isPaused && passed >= settings.pause().toNanos())) trial.play("heal");
+            change.look();
+            boolean isBack = fault.led().keySet().stream().allMatch(group -> isBack(fault, group, probes, consumption));
             if (passed >= (isBack ? least.toNanos() : longest)) return isBack;
-            Thread.sleep(POLL);
+            trial.hold(POLL);
         }
     }
 
     /// The group answers again, and the consumer has got something from it that was stored since.
-    private static boolean isBack(
-            InjectedFault strike, String group, LeaderProbes probes, ConsumingApplication consumption) {
+    private static boolean isBack(Fault strike, String group, LeaderProbes probes, ConsumingApplication consumption) {
         return probes.firstNanos(group)
                 .map(at -> strike.atMillis() + strike.millisUntil(at))
                 .filter(since -> consumption.hasSince(group, since))
                 .isPresent();
     }
 
-    private static List<GroupResult> groups(InjectedFault strike, LeaderProbes probes) {
+    private static List<GroupResult> groups(Fault strike, LeaderProbes probes) {
         return strike.led().keySet().stream()
                 .map(group -> new GroupResult(
                         group, probes.firstNanos(group).map(strike::millisUntil).orElse(null)))
                 .toList();
     }
 
-    /// Of the busiest group. The first acknowledgement follows whatever was seen last.
-    private Map<String, Long> phases(InjectedFault strike, LeaderProbes probes) {
-        var times = observation.times(strike.busiest());
-        var phases = times.phases(OptionalLong.of(strike.atMillis()));
-        long seen = phases.values().stream().mapToLong(Long::longValue).sum();
-        probes.firstNanos(strike.busiest()).ifPresent(at -> {
-            phases.put("firstAcknowledgementMillis", Math.max(0, strike.millisUntil(at) - seen));
-        });
-        return phases;
-    }
-
     // ---- All are restarted
 
     private TrialResult rolling(Taking taking) throws ClusterException, IOException, InterruptedException {
         long began = System.nanoTime();
-        observation.look();
-        new RollingRestart<>(
-                        new RestartableNodes(cluster),
-                        line -> progress.accept("trial " + taking.number() + ": " + line))
-                .run();
-        Thread.sleep(WARM_UP);
+        trial.play(settings.fault().steps());
         var watch = new ConsumerResult.Watch(cluster.plan().groups(), began, System.nanoTime(), true);
         taking.traffic().stop();
-        cluster.awaitSettled();
-        observation.look();
         return result(taking, "all", watch, new Account(List.of(), Map.of(), 0));
     }
 
@@ -232,12 +197,12 @@ final class FailoverTrial {
     private record Account(List<GroupResult> groups, Map<String, Long> phases, long failedUnderWay) {}
 
     private TrialResult result(Taking taking, String struck, ConsumerResult.Watch watch, Account account)
-            throws IOException, InterruptedException {
+            throws ClusterException, IOException, InterruptedException {
         var traffic = taking.traffic();
         var acknowledged = traffic.acknowledged();
         taking.consumption()
                 .awaitAll(acknowledged.stream().map(Acknowledged::place).toList(), CONSUMER_IS_PATIENT_FOR);
-        var proof = Proof.of(cluster.plan(), cluster.http(), taking.topic(), acknowledged);
+        var proof = trial.prove(taking.topic(), acknowledged);
         return new TrialResult(
                 taking.number(),
                 "",
@@ -250,7 +215,7 @@ final class FailoverTrial {
                 account.groups(),
                 account.phases(),
                 proof,
-                observation.isOneLeaderPerTerm(),
+                cluster.leaders().contested().isEmpty(),
                 ConsumerResult.of(taking.consumption().deliveries(), acknowledged, watch));
     }
 }

@@ -12,7 +12,7 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.ClusterAdmin;
-import io.trijet.tools.wire.WireClient;
+import io.trijet.tools.wire.OwnCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -158,7 +158,7 @@ public final class RocketMqCluster extends PeerCluster {
 
     /// Empty unless it answers, and with success.
     private static Optional<JsonObject> answer(String address, int code, Fields fields) {
-        try (var client = WireClient.connect(Address.parse(address), ANSWERS_WITHIN)) {
+        try (var client = OwnCredentials.connect(Address.parse(address), ANSWERS_WITHIN)) {
             return Optional.of(client.ask(code, fields))
                     .filter(frame -> frame.code() == ResponseCode.SUCCESS)
                     .map(RocketMqCluster::body);

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
@@ -48,8 +47,8 @@ public final class OrderApplication implements AutoCloseable {
     private final Journal journal = new Journal();
     private final TransactionMQProducer transactions = new TransactionMQProducer(GROUP, OwnCredentials.hook());
     private final RecordingProducer producer;
-    private final ConcurrentLinkedQueue<SentMessage> sent = new ConcurrentLinkedQueue<>();
-    private final SendingThreads threads = new SendingThreads(PAUSE, sent::add);
+
+    private final SendingApplication sending = new SendingApplication(PAUSE);
 
     /// Orders and their decisions as the application knows them, by id. Any thread.
     private static final class Journal implements TransactionListener {
@@ -89,8 +88,8 @@ public final class OrderApplication implements AutoCloseable {
     public static OrderApplication start(String nameServers, String topic, String run, OptionalInt pollNameServerMillis)
             throws ClusterException {
         var application = new OrderApplication(nameServers, topic, run, pollNameServerMillis);
-        application.threads.launch("orders", application::order);
-        application.threads.launch("reminders", application::remind);
+        application.sending.launch("orders", application::order);
+        application.sending.launch("reminders", application::remind);
         return application;
     }
 
@@ -142,12 +141,12 @@ public final class OrderApplication implements AutoCloseable {
 
     /// Ends the sending. The producer goes on answering the broker's questions.
     public void stop() throws InterruptedException {
-        threads.stop();
+        sending.stop();
     }
 
     /// What is to become of each message.
     public List<DeferredMessage> messages() {
-        return sent.stream()
+        return sending.sent().stream()
                 .map(one -> new DeferredMessage(one, fate(one), delay(one.id())))
                 .toList();
     }
@@ -174,7 +173,7 @@ public final class OrderApplication implements AutoCloseable {
 
     /// Orders that are stored and were left to the broker's question, which has not come.
     public List<SentMessageId> unasked() {
-        return sent.stream()
+        return sending.sent().stream()
                 .filter(SentMessage::isAcknowledged)
                 .map(SentMessage::id)
                 .filter(id -> id.stream() == ORDERS && Journal.isLeftOpen(id.sequence()))
@@ -189,7 +188,7 @@ public final class OrderApplication implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.interrupt();
+        sending.close();
         producer.close();
     }
 }

@@ -7,13 +7,10 @@ import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.grpc.GrpcAccess;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.tools.exit.Failure;
-import io.trijet.tools.wire.AckStatus;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
 import org.apache.rocketmq.client.apis.consumer.PushConsumer;
@@ -34,9 +31,9 @@ public final class PoppingApplication implements AutoCloseable {
     private final String run;
     private final Producer producer;
     private final PushConsumer consumer;
-    private final ConcurrentLinkedQueue<SentMessage> sent = new ConcurrentLinkedQueue<>();
+
     private final Set<SentMessageId> consumed = ConcurrentHashMap.newKeySet();
-    private final SendingThreads threads = new SendingThreads(PAUSE, sent::add);
+    private final SendingApplication sending = new SendingApplication(PAUSE);
 
     private PoppingApplication(GrpcAccess access, String topic, String run) throws Failure {
         this.topic = topic;
@@ -53,7 +50,7 @@ public final class PoppingApplication implements AutoCloseable {
     /// `run` is 12 hexadecimal digits.
     public static PoppingApplication start(GrpcAccess access, String topic, String run) throws Failure {
         var application = new PoppingApplication(access, topic, run);
-        application.threads.launch("send-grpc", application::send);
+        application.sending.launch("send-grpc", application::send);
         return application;
     }
 
@@ -66,16 +63,12 @@ public final class PoppingApplication implements AutoCloseable {
                 .setBody(MessageBody.of(id, BODY_BYTES))
                 .build();
         long began = System.nanoTime();
-        var outcome = AckStatus.ACKNOWLEDGED;
-        var why = "";
         try {
             producer.send(message);
+            return SentMessage.unplaced(id, began, "");
         } catch (ClientException | RuntimeException e) {
-            // The client has tried several times: any of them can have left a copy.
-            outcome = AckStatus.UNKNOWN;
-            why = String.valueOf(e.getMessage());
+            return SentMessage.unplaced(id, began, e.toString());
         }
-        return new SentMessage(id, outcome, Optional.empty(), "", 1, began, System.nanoTime(), why);
     }
 
     private ConsumeResult consume(MessageView message) {
@@ -91,13 +84,12 @@ public final class PoppingApplication implements AutoCloseable {
 
     /// Ends the sending. Returns what was sent.
     public List<SentMessage> stop() throws InterruptedException {
-        threads.stop();
-        return List.copyOf(sent);
+        return sending.stop();
     }
 
     /// Waits until every acknowledged message was consumed, or nothing new was for `patience`. Returns all that were.
     public Set<SentMessageId> awaitConsumed(Duration patience) throws InterruptedException {
-        var owed = sent.stream()
+        var owed = sending.sent().stream()
                 .filter(SentMessage::isAcknowledged)
                 .map(SentMessage::id)
                 .toList();
@@ -107,7 +99,7 @@ public final class PoppingApplication implements AutoCloseable {
 
     @Override
     public void close() {
-        threads.interrupt();
+        sending.close();
         close(producer);
         close(consumer);
     }

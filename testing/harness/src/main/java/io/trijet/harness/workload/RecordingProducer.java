@@ -28,7 +28,7 @@ public final class RecordingProducer implements AutoCloseable {
     private final Attempts attempts = new Attempts();
 
     /// One send of the client.
-    interface Call {
+    public interface Call {
         SendResult send() throws Exception;
     }
 
@@ -43,21 +43,27 @@ public final class RecordingProducer implements AutoCloseable {
     }
 
     /// The same for a producer that has been made, and is started here.
-    @SuppressWarnings("deprecation") // Hooks can only be registered on the class behind the producer.
     static RecordingProducer start(
             DefaultMQProducer producer, String nameServers, String run, OptionalInt pollNameServerMillis)
             throws ClusterException {
         producer.setNamesrvAddr(nameServers);
         producer.setInstanceName(producer.getProducerGroup() + "-" + run);
         pollNameServerMillis.ifPresent(producer::setPollNameServerInterval);
-        var recording = new RecordingProducer(producer);
-        producer.getDefaultMQProducerImpl().registerSendMessageHook(recording.attempts);
+        var recording = of(producer);
         try {
             producer.start();
             return recording;
         } catch (MQClientException e) {
             throw notStarted(e);
         }
+    }
+
+    /// For a producer that the caller has set up and starts.
+    @SuppressWarnings("deprecation") // Hooks can only be registered on the class behind the producer.
+    public static RecordingProducer of(DefaultMQProducer producer) {
+        var recording = new RecordingProducer(producer);
+        producer.getDefaultMQProducerImpl().registerSendMessageHook(recording.attempts);
+        return recording;
     }
 
     static ClusterException notStarted(Exception cause) {
@@ -80,13 +86,13 @@ public final class RecordingProducer implements AutoCloseable {
     }
 
     /// All of one key into one queue, which is what an application does that needs an order.
-    SentMessage sendInOrder(SentMessageId id, Message message, int key) throws InterruptedException {
+    public SentMessage sendInOrder(SentMessageId id, Message message, int key) throws InterruptedException {
         return record(
                 id, () -> producer.send(message, (queues, _, which) -> queues.get((int) which % queues.size()), key));
     }
 
     /// Calls the client and notes how that ended.
-    SentMessage record(SentMessageId id, Call call) throws InterruptedException {
+    public SentMessage record(SentMessageId id, Call call) throws InterruptedException {
         attempts.reset();
         long began = System.nanoTime();
         try {

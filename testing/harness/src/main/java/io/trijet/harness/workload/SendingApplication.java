@@ -10,29 +10,28 @@ import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.tools.wire.AckStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.message.Message;
 
-/// An application that sends without a break: threads with the official client, each one message after the other, and
-/// a record of how each send ended.
+/// The one sender with a ledger: threads that each send one message after the other, and a record of how each send
+/// ended. `start` makes the usual one; others `launch` threads with messages and clients of their own.
 public final class SendingApplication implements AutoCloseable {
     private static final int SMALL_BODY_BYTES = 256;
     private static final Duration POLL = Duration.ofMillis(2);
     private static final int KEYS = 4;
     private static final int FIRST_KEY = 100;
 
-    private final String topic;
-    private final String run;
-    private final Pace pace;
-    private final RecordingProducer producer;
     private final ConcurrentLinkedQueue<SentMessage> sent = new ConcurrentLinkedQueue<>();
     private final LongAdder acknowledged = new LongAdder();
+    private final List<RecordingProducer> producers = new ArrayList<>();
     private final SendingThreads threads;
 
     /// Rate of sending: `pause` after each message of a thread.
@@ -43,57 +42,70 @@ public final class SendingApplication implements AutoCloseable {
         }
     }
 
-    private SendingApplication(String topic, String run, Pace pace, RecordingProducer producer) {
-        this.topic = topic;
-        this.run = run;
-        this.pace = pace;
-        this.producer = producer;
-        threads = new SendingThreads(pace.pause(), this::record);
+    /// Sends nothing until `launch`. Each thread rests for `pause` after a message that was acknowledged.
+    public SendingApplication(Duration pause) {
+        threads = new SendingThreads(pause, this::record);
+    }
+
+    /// Starts one more thread.
+    public void launch(String name, SendingThreads.Turn turn) {
+        threads.launch(name, turn);
+    }
+
+    /// The producer is closed with this application.
+    public RecordingProducer owning(RecordingProducer producer) {
+        producers.add(producer);
+        return producer;
     }
 
     /// `run` is 12 hexadecimal digits.
     public static SendingApplication start(String nameServers, String topic, String run, Pace pace)
             throws ClusterException {
-        var application = open(nameServers, topic, run, pace);
-        application.sendAnywhere("");
-        return application;
+        return start(producer(nameServers, topic, run, pace), topic, run, pace);
+    }
+
+    /// The same with a producer that the caller has set up.
+    public static SendingApplication start(RecordingProducer producer, String topic, String run, Pace pace) {
+        return sendAnywhere(producer, run, pace, id -> message(topic, "", id, pace));
     }
 
     /// The same with tags, and with one more thread whose messages have keys: all of one key go into one queue.
     public static SendingApplication startWithKeys(String nameServers, String topic, String run, Pace pace)
             throws ClusterException {
-        var application = open(nameServers, topic, run, pace);
-        application.sendAnywhere("TagB");
-        application.threads.launch("send-in-order", number -> {
+        var producer = producer(nameServers, topic, run, pace);
+        Function<SentMessageId, Message> tagged =
+                id -> message(topic, SentMessage.hasTagA(id) ? SentMessage.TAG_A : "TagB", id, pace);
+        var application = sendAnywhere(producer, run, pace, tagged);
+        application.launch("send-in-order", number -> {
             var id = new SentMessageId(run, FIRST_KEY + number % KEYS, number / KEYS);
-            return application.producer.sendInOrder(id, application.message(id, "TagB"), number % KEYS);
+            return producer.sendInOrder(id, tagged.apply(id), number % KEYS);
         });
         return application;
     }
 
-    private static SendingApplication open(String nameServers, String topic, String run, Pace pace)
+    private static RecordingProducer producer(String nameServers, String topic, String run, Pace pace)
             throws ClusterException {
         var producer = RecordingProducer.start(nameServers, "trijet-harness", run, pace.pollNameServerMillis());
-        if (!producer.findTopic(topic)) {
-            producer.close();
-            throw new ClusterException("no name server knows topic " + topic, "try again in a moment");
-        }
-        return new SendingApplication(topic, run, pace, producer);
+        if (producer.findTopic(topic)) return producer;
+        producer.close();
+        throw new ClusterException("no name server knows topic " + topic, "try again in a moment");
     }
 
-    private void sendAnywhere(String otherTag) {
+    private static SendingApplication sendAnywhere(
+            RecordingProducer producer, String run, Pace pace, Function<SentMessageId, Message> messages) {
+        var application = new SendingApplication(pace.pause());
+        application.owning(producer);
         for (int i = 0; i < pace.threads(); i++) {
             int stream = i;
-            threads.launch("send-" + i, sequence -> {
+            application.launch("send-" + i, sequence -> {
                 var id = new SentMessageId(run, stream, sequence);
-                return producer.send(id, message(id, otherTag));
+                return producer.send(id, messages.apply(id));
             });
         }
+        return application;
     }
 
-    /// Without `otherTag` there are no tags.
-    private Message message(SentMessageId id, String otherTag) {
-        var tag = !otherTag.isEmpty() && SentMessage.hasTagA(id) ? SentMessage.TAG_A : otherTag;
+    private static Message message(String topic, String tag, SentMessageId id, Pace pace) {
         return new Message(topic, tag, id.toString(), MessageBody.of(id, pace.bodyBytes()));
     }
 
@@ -111,7 +123,8 @@ public final class SendingApplication implements AutoCloseable {
         return Polling.whileMoving(patience, POLL, this::acknowledgedCount, () -> acknowledgedCount() >= wanted);
     }
 
-    private Stream<SentMessage> failed() {
+    /// The sends that were not acknowledged.
+    public Stream<SentMessage> failed() {
         return sent.stream().filter(one -> !one.isAcknowledged());
     }
 
@@ -176,6 +189,6 @@ public final class SendingApplication implements AutoCloseable {
     @Override
     public void close() {
         threads.interrupt();
-        producer.close();
+        producers.forEach(RecordingProducer::close);
     }
 }

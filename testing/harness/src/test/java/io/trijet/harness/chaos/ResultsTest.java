@@ -14,6 +14,7 @@ import io.trijet.harness.evidence.MessagePlace;
 import io.trijet.harness.evidence.QueueName;
 import io.trijet.harness.evidence.SentMessage;
 import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.trial.RunLog;
 import io.trijet.tools.wire.AckStatus;
 import java.util.List;
 import java.util.Map;

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.trijet.environment.Address;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.SharedCluster;
+import io.trijet.integration.cluster.TestCluster;
 import io.trijet.tools.cli.BrokerCommand;
-import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.wire.ClusterAdmin;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,17 +18,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Changes to one broker name of the default cluster, made by operators with the official `mqadmin`.
+/// Runs alone: it closes broker names of the cluster that others share.
+@Isolated
 final class BrokerNamesTest {
     private final Clients clients = new Clients(SharedCluster.namesrv());
     private final String topic = Clients.unique("some-brokers");
@@ -45,13 +45,9 @@ final class BrokerNamesTest {
 
     /// What `trijet broker ...` says, after its exit code.
     private static String trijetBroker(String line) {
-        var said = new StringWriter();
-        int code = CommandLineProgram.parserOf(new BrokerCommand())
-                .setOut(new PrintWriter(said, true))
-                .setErr(new PrintWriter(said, true))
-                .execute((line + " --namesrv=" + SharedCluster.namesrv() + " --node-urls=" + SharedCluster.nodeUrls())
-                        .split(" ", -1));
-        return code + "\n" + said;
+        var where = " --namesrv=" + SharedCluster.namesrv() + " --node-urls="
+                + SharedCluster.plan().nodeUrls();
+        return Programs.runHere(new BrokerCommand(), (line + where).split(" ", -1));
     }
 
     private static Map<String, Address> leaders() throws Exception {
@@ -138,12 +134,12 @@ final class BrokerNamesTest {
         assertThat(trijetBroker("close broker-a")).startsWith("0\n");
         try {
             assertThat(send(12)).containsExactly("broker-b", "broker-c");
-            await().atMost(Duration.ofSeconds(10))
+            await().atMost(TestCluster.PATIENCE)
                     .untilAsserted(() -> assertThat(trijetBroker("list")).containsPattern("broker-a +closed"));
         } finally {
             assertThat(trijetBroker("open broker-a")).startsWith("0\n");
         }
-        await().atMost(Duration.ofSeconds(10))
+        await().atMost(TestCluster.PATIENCE)
                 .untilAsserted(() -> assertThat(trijetBroker("list")).containsPattern("broker-a +open"));
         assertThat(trijetBroker("close broker-x")).startsWith("1\n").contains("there is no broker name broker-x");
     }
@@ -172,12 +168,7 @@ final class BrokerNamesTest {
             ids.add(clients.producer()
                     .send(new Message(topic, "hello".getBytes(UTF_8)), new MessageQueue(topic, broker, 0))
                     .getOffsetMsgId());
-        Received received = new Received();
-        DefaultMQPushConsumer consumer = clients.pushConsumer(Clients.unique("cg"));
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.concurrently());
-        consumer.start();
+        var received = clients.read(topic);
         received.await(3);
 
         // The consumer tells its progress after 10 s, and then every 5 s.

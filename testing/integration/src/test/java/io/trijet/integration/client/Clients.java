@@ -3,18 +3,26 @@ package io.trijet.integration.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.workload.RecordingProducer;
+import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalInt;
 import java.util.UUID;
 import org.apache.rocketmq.client.ClientConfig;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
+import org.apache.rocketmq.client.consumer.listener.MessageListener;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
+import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
+import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 import org.awaitility.Awaitility;
@@ -22,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes official clients with names of their own and shuts them all down in the end, the youngest first.
 public final class Clients implements AutoCloseable {
-    /// The clients' own 3 seconds are too few for a first request where other tests take the processor.
+    /// The clients' own 3 seconds are too few for a first request on a busy machine.
     private static final int PATIENCE_MILLIS = 10_000;
 
     private final String namesrv;
@@ -30,6 +38,7 @@ public final class Clients implements AutoCloseable {
     private final @Nullable RPCHook user;
 
     private final boolean useTls;
+    private OptionalInt pollNameServerMillis = OptionalInt.empty();
     private final Deque<Runnable> shutdowns = new ArrayDeque<>();
 
     public Clients(String namesrv) {
@@ -42,9 +51,20 @@ public final class Clients implements AutoCloseable {
         this.useTls = useTls;
     }
 
+    /// As a user.
+    public static Clients of(String namesrv, RPCHook user) {
+        return new Clients(namesrv, user, false);
+    }
+
     /// They speak TLS, as a user.
     public static Clients secured(String namesrv, RPCHook user) {
         return new Clients(namesrv, user, true);
+    }
+
+    /// Clients that are made from now on ask for routes so often, in place of every 30 s.
+    public Clients pollingEvery(int millis) {
+        pollNameServerMillis = OptionalInt.of(millis);
+        return this;
     }
 
     /// A name nobody else uses: topics and groups of different tests never meet.
@@ -61,15 +81,43 @@ public final class Clients implements AutoCloseable {
         return producer;
     }
 
+    /// Sends without a break to a topic that is there. The caller closes it.
+    public SendingApplication send(String topic, SendingApplication.Pace pace) throws MQClientException {
+        pace.pollNameServerMillis().ifPresent(this::pollingEvery);
+        var producer = producer();
+        producer.fetchPublishMessageQueues(topic);
+        return SendingApplication.start(RecordingProducer.of(producer), topic, SentMessageId.newRun(), pace);
+    }
+
     /// Asks `listener` what becomes of its transactions, also when a broker checks.
     public TransactionMQProducer transactionProducer(String group, TransactionListener listener)
             throws MQClientException {
         TransactionMQProducer producer = new TransactionMQProducer(group, user);
         prepare(producer, "producer");
+        producer.setSendMsgTimeout(PATIENCE_MILLIS);
         producer.setTransactionListener(listener);
         producer.start();
         shutdowns.push(producer::shutdown);
         return producer;
+    }
+
+    /// Starts a push consumer of the whole topic, from its first message.
+    public DefaultMQPushConsumer consume(String group, String topic, MessageListener listener)
+            throws MQClientException {
+        var consumer = pushConsumer(group);
+        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
+        consumer.subscribe(topic, "*");
+        if (listener instanceof MessageListenerOrderly orderly) consumer.registerMessageListener(orderly);
+        else consumer.registerMessageListener((MessageListenerConcurrently) listener);
+        consumer.start();
+        return consumer;
+    }
+
+    /// The same in a new group. Returns what it is given.
+    public Received read(String topic) throws MQClientException {
+        var received = new Received();
+        consume(unique("cg"), topic, received.concurrently());
+        return received;
     }
 
     /// Not started: the test sets what it is about, then starts it.
@@ -117,6 +165,7 @@ public final class Clients implements AutoCloseable {
     private void prepare(ClientConfig client, String instance) {
         client.setNamesrvAddr(namesrv);
         client.setUseTLS(useTls);
+        pollNameServerMillis.ifPresent(client::setPollNameServerInterval);
         client.setMqClientApiTimeout(PATIENCE_MILLIS);
         client.setInstanceName(unique(instance));
     }

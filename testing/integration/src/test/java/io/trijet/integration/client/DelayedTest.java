@@ -33,13 +33,7 @@ final class DelayedTest {
     }
 
     private Received consume() throws Exception {
-        Received received = new Received();
-        DefaultMQPushConsumer consumer = clients.pushConsumer(Clients.unique("cg"));
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.concurrently());
-        consumer.start();
-        return received;
+        return clients.read(topic);
     }
 
     @Test

@@ -76,7 +76,7 @@ final class FailedMessagesTest {
 
         Received received = consumeInOrder(-1, 3);
 
-        received.await(6);
+        received.awaitDeliveries(6);
         assertThat(received.bodies()).containsExactly("first", "bad", "bad", "bad", "bad", "last");
     }
 
@@ -86,7 +86,7 @@ final class FailedMessagesTest {
 
         Received received = consumeInOrder(2, Integer.MAX_VALUE);
 
-        received.await(5);
+        received.awaitDeliveries(5);
         assertThat(received.bodies()).containsExactly("first", "bad", "bad", "bad", "last");
         assertThat(deadLetters().await(1))
                 .extracting(message -> new String(message.getBody(), UTF_8))
@@ -111,7 +111,7 @@ final class FailedMessagesTest {
         assertThat(deadLetters().await(1))
                 .extracting(message -> new String(message.getBody(), UTF_8))
                 .containsExactly("dead");
-        MessageExt again = received.await(3).getLast();
+        MessageExt again = received.awaitDeliveries(3).getLast();
         assertThat(again.getReconsumeTimes()).isEqualTo(1);
         assertThat(again.getTopic()).isEqualTo(topic);
     }

@@ -4,21 +4,18 @@ package io.trijet.integration.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.NodeCommand;
-import io.trijet.integration.cluster.RaftCluster;
 import io.trijet.integration.cluster.TestCluster;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.common.message.Message;
-import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Flood of connections: those above the limit are refused, which harms neither the others nor the cluster.
+@Tag("long")
 final class FloodTest {
     private static final int ALLOWED = 60;
     private static final int OPENED = 200;
@@ -26,19 +23,18 @@ final class FloodTest {
     @Test
     void idle_connections_above_the_limit_are_refused_and_producers_and_the_term_stay() throws Exception {
         var sockets = new ArrayList<Socket>();
-        try (var cluster = RaftCluster.start(1, limited());
-                var clients = new Clients(cluster.plan().namesrvAddresses())) {
+        try (var cluster = TestCluster.raft()
+                        .brokerNames(1)
+                        .with("max-connections", "" + ALLOWED)
+                        .patient()
+                        .start();
+                var clients = new Clients(cluster.namesrv())) {
             var group = cluster.plan().groups().getFirst();
             var topic = Clients.unique("flood");
             cluster.createTopic(topic, 4);
             var producer = clients.producer();
             producer.send(new Message(topic, "before".getBytes(UTF_8)));
-            // The lead goes back to the first node by itself after the start.
-            var first = cluster.plan().nodes().getFirst();
-            var before = Awaitility.await("the first node leads")
-                    .atMost(TestCluster.PATIENCE)
-                    .until(() -> cluster.leader(group), leader -> leader.node().equals(first));
-
+            var before = cluster.leader(group);
             int refused = 0;
             for (int i = 0; i < OPENED; i++) {
                 var socket = new Socket(before.node().host(), before.node().broker());
@@ -55,19 +51,6 @@ final class FloodTest {
         } finally {
             for (var socket : sockets) socket.close();
         }
-    }
-
-    private static NodeCommand limited() throws IOException {
-        var usual = TestCluster.nodeCommand();
-        // With patience, so that a busy machine elects nobody by itself.
-        var arguments = new ArrayList<>(List.of(
-                "TRIJET_MAX_CONNECTIONS=" + ALLOWED,
-                "TRIJET_HEARTBEAT=500ms",
-                "TRIJET_ELECTION_TIMEOUT_MIN=5s",
-                "TRIJET_ELECTION_TIMEOUT_MAX=8s",
-                usual.java().toString()));
-        arguments.addAll(usual.jvmArguments());
-        return new NodeCommand(Path.of("/usr/bin/env"), arguments);
     }
 
     /// Waits for the other end to close it.

@@ -38,17 +38,7 @@ public final class GrpcClients implements AutoCloseable {
 
     /// With patience for a busy machine.
     public GrpcClients(ClientConfigurationBuilder settings) {
-        this(settings.setRequestTimeout(Duration.ofSeconds(10)).build());
-    }
-
-    private GrpcClients(ClientConfiguration configuration) {
-        this.configuration = configuration;
-    }
-
-    /// As they are if nothing but their endpoints is set.
-    public static GrpcClients withDefaults(String endpoints) {
-        return new GrpcClients(
-                ClientConfiguration.newBuilder().setEndpoints(endpoints).build());
+        configuration = settings.setRequestTimeout(Duration.ofSeconds(10)).build();
     }
 
     /// Sends a message through each node. The first request to a node that nobody has used yet may take more than the

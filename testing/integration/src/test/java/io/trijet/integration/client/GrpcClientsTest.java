@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 /// The official Java client of version 5 with its defaults, connected to the nodes without a proxy.
 final class GrpcClientsTest {
     private static final Duration INVISIBLE = Duration.ofSeconds(20);
+    private static final Duration RECALLED_WITHIN = Duration.ofSeconds(15);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final GrpcClients clients = new GrpcClients(SharedCluster.grpcEndpoints(), true);
@@ -186,7 +187,7 @@ final class GrpcClientsTest {
     @Test
     void a_delayed_message_comes_when_it_is_due_and_a_recalled_one_never() throws Exception {
         Producer producer = producer();
-        long due = System.currentTimeMillis() + 4_000;
+        long due = System.currentTimeMillis() + RECALLED_WITHIN.toMillis();
         var recalled = producer.send(
                 message(topic, "recalled").setDeliveryTimestamp(due).build());
         producer.send(message(topic, "late").setDeliveryTimestamp(due).build());

@@ -63,7 +63,8 @@ final class HostileInputTest {
 
     /// First byte of the answer, -1 if the connection was closed instead.
     private static int answerTo(byte[] bytes) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), SharedCluster.brokerPort("n0"))) {
+        try (Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(), SharedCluster.node("n0").broker())) {
             socket.setSoTimeout(10_000);
             socket.getOutputStream().write(bytes);
             socket.getOutputStream().flush();

@@ -10,11 +10,13 @@ import io.trijet.tools.wire.ClusterAdmin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Java programs that users type, in a process of their own.
+@Tag("long")
 final class JavaProgramTest {
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -6,10 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.integration.cluster.SharedCluster;
 import java.time.Duration;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +29,9 @@ final class MqAdminTest {
     void cluster_list_names_every_node() {
         assertThat(mqadmin("clusterList"))
                 .contains("DefaultCluster", "broker-a")
-                .contains(SharedCluster.brokerAddress("n0"), SharedCluster.brokerAddress("n1"));
+                .contains(
+                        SharedCluster.node("n0").brokerAddress(),
+                        SharedCluster.node("n1").brokerAddress());
     }
 
     @Test
@@ -51,11 +51,7 @@ final class MqAdminTest {
         DefaultMQProducer producer = clients.producer();
         for (int i = 0; i < 8; i++) producer.send(new Message(topic, "hello".getBytes(UTF_8)));
         Received received = new Received();
-        DefaultMQPushConsumer consumer = clients.pushConsumer(group);
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.concurrently());
-        consumer.start();
+        clients.consume(group, topic, received.concurrently());
         received.await(8);
 
         Awaitility.await()
@@ -92,7 +88,8 @@ final class MqAdminTest {
 
     @Test
     void ha_status_shows_each_replica() {
-        assertThat(mqadmin("haStatus", "-b", SharedCluster.brokerAddress("n0"))).contains("InSync");
+        assertThat(mqadmin("haStatus", "-b", SharedCluster.node("n0").brokerAddress()))
+                .contains("InSync");
     }
 
     private static String mqadmin(String... arguments) {

@@ -4,7 +4,6 @@ package io.trijet.integration.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.tools.cli.CommandLineProgram;
@@ -16,11 +15,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.awaitility.Awaitility;
@@ -28,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 ///
 /// Three nodes with three broker names, each with two messages in each of its two queues, and a consumer that has
 /// read them all.
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class OperatorTest {
     private static final List<String> BROKERS = List.of("broker-a", "broker-b", "broker-c");
@@ -56,8 +54,7 @@ final class OperatorTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.start(ClusterMode.RAFT, 3);
-        cluster.awaitFirstSend();
+        cluster = TestCluster.raft().patient().start();
         clients = new Clients(cluster.namesrv());
         assertThat(MqAdmin.run(cluster.namesrv(), "updateTopic -c DefaultCluster -t " + TOPIC + " -r 2 -w 2"))
                 .contains("success");
@@ -70,11 +67,7 @@ final class OperatorTest {
                 results.add(producer.send(new Message(TOPIC, "paid", "same-key", "body".getBytes(UTF_8)), queue));
         sent = results.getLast();
         Received received = new Received();
-        DefaultMQPushConsumer consumer = clients.pushConsumer(GROUP);
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(TOPIC, "*");
-        consumer.registerMessageListener(received.concurrently());
-        consumer.start();
+        var consumer = clients.consume(GROUP, TOPIC, received.concurrently());
         received.await(12);
         consumerId = consumer.buildMQClientId();
         Awaitility.await("its progress to be told")
@@ -163,9 +156,7 @@ final class OperatorTest {
     @Order(1)
     void a_message_is_followed_from_its_producer_to_replicas_and_consumers() {
         StringWriter said = new StringWriter();
-        String urls = cluster.plan().nodes().stream()
-                .map(node -> "http://" + node.httpAddress())
-                .collect(Collectors.joining(","));
+        String urls = cluster.plan().nodeUrls();
         int code = CommandLineProgram.parserOf(new MessageCommand())
                 .setOut(new PrintWriter(said, true))
                 .execute("trace", TOPIC, "--id=" + sent.getMsgId(), "--node-urls=" + urls);

@@ -15,9 +15,11 @@ import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The remoting push consumer, whose mode an operator changes while it runs.
+@Tag("long")
 final class PopModeTest {
     private final String topic = Clients.unique("modes");
     private final String group = Clients.unique("modes");

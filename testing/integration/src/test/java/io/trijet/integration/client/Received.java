@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
@@ -11,6 +15,7 @@ import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerOrderly;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
 
 /// Messages that a consumer was given, in the order it was given.
 public final class Received {
@@ -46,15 +51,34 @@ public final class Received {
         };
     }
 
-    /// Waits until at least `count` have come.
+    /// Waits until `count` different stored messages have come: one that is delivered again counts once.
     public List<MessageExt> await(int count) {
-        Awaitility.await("messages to be consumed")
+        return await(count + " messages", () -> assertThat(distinct()).hasSizeGreaterThanOrEqualTo(count));
+    }
+
+    /// Waits for `count` deliveries, also of the same message.
+    public List<MessageExt> awaitDeliveries(int count) {
+        return await(count + " deliveries", () -> assertThat(messages()).hasSizeGreaterThanOrEqualTo(count));
+    }
+
+    /// Waits until each of these has come.
+    public List<MessageExt> awaitBodies(Collection<String> wanted) {
+        return await(wanted.size() + " bodies", () -> assertThat(bodies()).containsAll(wanted));
+    }
+
+    private List<MessageExt> await(String what, ThrowingRunnable assertion) {
+        Awaitility.await(what)
                 .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(20))
-                .untilAsserted(() -> {
-                    int got = messages().size();
-                    if (got < count) throw new AssertionError("only " + got + " of " + count + " were consumed");
-                });
+                .untilAsserted(assertion);
         return messages();
+    }
+
+    /// The first delivery of each stored message.
+    public List<MessageExt> distinct() {
+        var places = new HashSet<String>();
+        return messages().stream()
+                .filter(message -> places.add(message.getBrokerName() + "@" + message.getCommitLogOffset()))
+                .toList();
     }
 }

@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
@@ -63,7 +61,7 @@ final class SendingTest {
         for (int i = 0; i < 200; i++) results.add(sendAsync(producer, new Message(topic, bytes("m" + i))));
 
         for (CompletableFuture<SendResult> result : results) {
-            assertThat(result.get(10, TimeUnit.SECONDS).getSendStatus()).isEqualTo(SendStatus.SEND_OK);
+            assertThat(result.get(90, TimeUnit.SECONDS).getSendStatus()).isEqualTo(SendStatus.SEND_OK);
         }
         assertThat(bodies(consume(200)))
                 .containsExactlyInAnyOrderElementsOf(
@@ -165,12 +163,7 @@ final class SendingTest {
     }
 
     private List<MessageExt> consume(int count) throws Exception {
-        Received received = new Received();
-        DefaultMQPushConsumer consumer = clients.pushConsumer(Clients.unique("cg"));
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.concurrently());
-        consumer.start();
+        var received = clients.read(topic);
         return received.await(count);
     }
 

@@ -5,22 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trijet.harness.cluster.ClusterMode;
-import io.trijet.harness.cluster.ClusterPlan;
-import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.cluster.NodePlan;
-import io.trijet.harness.cluster.PeerAddresses;
-import io.trijet.harness.cluster.TemporaryCluster;
-import io.trijet.harness.failover.RestartableNodes;
+import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
-import io.trijet.tools.cluster.RollingRestart;
+import io.trijet.integration.traffic.Sends;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalInt;
 import org.apache.rocketmq.acl.common.AclClientRPCHook;
 import org.apache.rocketmq.acl.common.AclUtils;
 import org.apache.rocketmq.acl.common.SessionCredentials;
@@ -30,26 +25,23 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.TransactionResolution;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
-import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
-import org.apache.rocketmq.client.exception.MQClientException;
-import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.RPCHook;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The official client and `mqadmin` with access keys, on a cluster that serves only users.
+@Tag("long")
 final class UsersTest {
     @TempDir
     static Path directory;
 
-    private static TemporaryCluster cluster;
+    private static TestCluster cluster;
     private static RPCHook admin;
 
     @BeforeAll
@@ -60,15 +52,11 @@ final class UsersTest {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(file, "accessKey: admin\nsecretKey: first-secret\n");
         admin = AclUtils.getAclRPCHook(file.toString());
-        ClusterShape shape = new ClusterShape(ClusterMode.RAFT, 3, 3, ClusterPlan.Flush.SYNC);
-        cluster = TemporaryCluster.start(
-                new TemporaryCluster.Wish(
-                        shape,
-                        directory,
-                        "cluster-",
-                        PeerAddresses.direct(),
-                        Map.of("authentication", "enforcing", "first-user-file", file.toString())),
-                TestCluster.nodeCommand());
+        cluster = TestCluster.raft()
+                .patient()
+                .with("authentication", "enforcing")
+                .with("first-user-file", file.toString())
+                .start();
     }
 
     @AfterAll
@@ -77,7 +65,7 @@ final class UsersTest {
     }
 
     private static String namesrv() {
-        return cluster.plan().namesrvAddresses();
+        return cluster.namesrv();
     }
 
     private static String mqadmin(String command) {
@@ -94,24 +82,14 @@ final class UsersTest {
         return new AclClientRPCHook(new SessionCredentials(name, "secret-of-" + name));
     }
 
-    private static DefaultMQProducer producer(RPCHook hook) throws MQClientException {
-        DefaultMQProducer producer = new DefaultMQProducer(Clients.unique("pg"), hook);
-        producer.setNamesrvAddr(namesrv());
-        producer.setInstanceName(Clients.unique("producer"));
-        producer.start();
-        return producer;
-    }
-
     @Test
     void two_teams_send_and_receive_their_own_topics_only() throws Exception {
         RPCHook one = user("team-1", "-r Topic:one*,Group:one* -a Pub,Sub -d Allow");
         RPCHook two = user("team-2", "-r Topic:two*,Group:two* -a Pub,Sub -d Allow");
-        DefaultMQProducer sender = producer(one);
-        DefaultMQProducer stranger = producer(two);
-        Received received = new Received();
-        DefaultMQPushConsumer consumer =
-                new DefaultMQPushConsumer("one-group", one, new AllocateMessageQueueAveragely());
-        try {
+        try (var ones = Clients.of(namesrv(), one);
+                var twos = Clients.of(namesrv(), two)) {
+            var sender = ones.producer();
+            var stranger = twos.producer();
             for (int i = 0; i < 20; i++)
                 assertThat(sender.send(new Message("one-orders", "hello".getBytes(UTF_8)))
                                 .getSendStatus())
@@ -119,17 +97,9 @@ final class UsersTest {
             assertThatThrownBy(() -> stranger.send(new Message("one-orders", "hello".getBytes(UTF_8))))
                     .hasStackTraceContaining("one-orders");
 
-            consumer.setNamesrvAddr(namesrv());
-            consumer.setInstanceName(Clients.unique("consumer"));
-            consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-            consumer.subscribe("one-orders", "*");
-            consumer.registerMessageListener(received.concurrently());
-            consumer.start();
+            var received = new Received();
+            ones.consume("one-group", "one-orders", received.concurrently());
             received.await(20);
-        } finally {
-            sender.shutdown();
-            stranger.shutdown();
-            consumer.shutdown();
         }
     }
 
@@ -203,22 +173,22 @@ final class UsersTest {
     @Test
     void a_cluster_goes_from_open_to_permissive_to_enforcing_without_a_failed_send() throws Exception {
         Path file = directory.resolve("tools.yml");
-        ClusterShape shape = new ClusterShape(ClusterMode.RAFT, 3, 3, ClusterPlan.Flush.SYNC);
-        try (TemporaryCluster open = TemporaryCluster.start(
-                new TemporaryCluster.Wish(
-                        shape,
-                        directory,
-                        "open-",
-                        PeerAddresses.direct(),
-                        Map.of("authentication", "disabled", "first-user-file", file.toString())),
-                TestCluster.nodeCommand())) {
+        try (var open = TestCluster.raft()
+                .with("authentication", "disabled")
+                .with("first-user-file", file.toString())
+                .start()) {
             String names = open.plan().namesrvAddresses();
             assertThat(MqAdmin.run(names, admin, "createUser -c DefaultCluster -u app -p secret"))
                     .contains("success");
             assertThat(MqAdmin.run(names, admin, "createAcl -c DefaultCluster -s User:app -r Topic:* -a Pub -d Allow"))
                     .contains("success");
             RPCHook app = new AclClientRPCHook(new SessionCredentials("app", "secret"));
-            try (SteadyProducer producer = SteadyProducer.start(names, app)) {
+            assertThat(MqAdmin.run(names, admin, "updateTopic -c DefaultCluster -t steady"))
+                    .contains("success");
+            // Nodes that are drained wait for clients to turn to others.
+            try (var traffic = Clients.of(names, app)
+                    .send("steady", new SendingApplication.Pace(1, Duration.ofMillis(5), OptionalInt.of(1_000)))) {
+                Sends.awaitMore(traffic);
                 for (String mode : List.of("permissive", "enforcing")) {
                     for (NodePlan node : open.plan().nodes()) {
                         String text = Files.readString(node.configFile());
@@ -226,10 +196,10 @@ final class UsersTest {
                                 node.configFile(),
                                 text.replaceAll("(?m)^authentication = .*$", "authentication = " + mode));
                     }
-                    new RollingRestart<>(new RestartableNodes(open), _ -> {}).run();
-                    producer.awaitMore(50);
+                    open.restartAll();
+                    Sends.awaitMore(traffic);
                 }
-                assertThat(producer.failures()).isEmpty();
+                Sends.requireNoneFailed(traffic, 0);
             }
             assertThat(MqAdmin.run(names, "topicList")).contains("username cannot be null");
         }

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.cluster;
 
-import io.trijet.harness.cluster.ClusterMode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.stream.Collectors;
+import io.trijet.harness.cluster.ClusterPlan;
+import io.trijet.harness.cluster.NodePlan;
 
-/// One cluster for all tests that break nothing, as `./trijet up` makes it: three nodes with three groups, in `raft`.
-/// Ends with the test process.
+/// One cluster for all tests of a process that break nothing: three nodes with three broker names, in `raft`, with
+/// patient time-outs. Ends with the process.
 public final class SharedCluster {
     private static final TestCluster CLUSTER = start();
 
@@ -15,19 +13,14 @@ public final class SharedCluster {
 
     private static TestCluster start() {
         try {
-            TestCluster cluster = TestCluster.start(ClusterMode.RAFT, 3);
-            cluster.awaitFirstSend();
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                try {
-                    cluster.close();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            }));
-            return cluster;
+            return TestCluster.raft().patient().start();
         } catch (Exception e) {
             throw new IllegalStateException("the shared cluster did not start", e);
         }
+    }
+
+    public static ClusterPlan plan() {
+        return CLUSTER.plan();
     }
 
     public static String namesrv() {
@@ -36,21 +29,10 @@ public final class SharedCluster {
 
     /// For clients of version 5.
     public static String grpcEndpoints() {
-        return CLUSTER.plan().grpcEndpoints();
+        return plan().grpcEndpoints();
     }
 
-    /// For `--node-urls`.
-    public static String nodeUrls() {
-        return CLUSTER.plan().nodes().stream()
-                .map(node -> "http://" + node.httpAddress())
-                .collect(Collectors.joining(","));
-    }
-
-    public static String brokerAddress(String node) {
-        return CLUSTER.node(node).brokerAddress();
-    }
-
-    public static int brokerPort(String node) {
-        return CLUSTER.node(node).broker();
+    public static NodePlan node(String name) {
+        return CLUSTER.node(name);
     }
 }

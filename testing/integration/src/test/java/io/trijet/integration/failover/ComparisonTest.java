@@ -10,7 +10,7 @@ import io.trijet.harness.compare.CompareOutput;
 import io.trijet.harness.compare.Comparison;
 import io.trijet.harness.compare.ModeResult;
 import io.trijet.harness.compare.ModeTrial;
-import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.cluster.Programs;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ final class ComparisonTest {
     private Path directory;
 
     private ModeResult compared(ClusterMode mode) throws Exception {
-        TestCluster.writeArgumentFiles(directory);
+        Programs.useBuild();
         var trial = new ModeTrial.Wish(
                 new SpeedPass.Wish(MESSAGES, 1_024, 16, false), true, Duration.ofSeconds(2), OptionalInt.of(1_000));
         var wish = new Comparison.Wish(List.of(mode), ClusterPlan.Flush.SYNC, trial, directory, 1, Optional.empty());

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.failover;
 
-import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.cluster.ClusterMode;
+import io.trijet.harness.cluster.Leaders;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
-import io.trijet.integration.cluster.RaftCluster;
+import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.traffic.Sends;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.OptionalInt;
@@ -21,20 +23,20 @@ final class FiveNodesTest {
 
     @Test
     void all_broker_names_take_messages_after_two_of_five_nodes_died_at_once() throws Exception {
-        try (var cluster = RaftCluster.startWithNodes(5)) {
+        try (var cluster = TestCluster.of(ClusterMode.RAFT, 5).brokerNames(5).start()) {
             cluster.createTopic(topic, 2);
             var plan = cluster.plan();
-            try (var traffic = SendingApplication.start(plan.namesrvAddresses(), topic, SentMessageId.newRun(), PACE)) {
+            try (var traffic = cluster.send(topic, PACE)) {
                 Sends.awaitFromEach(traffic, plan.groups());
                 var dead = plan.groups().subList(0, 2);
-                var leaders = new ArrayList<RaftCluster.Leader>();
+                var leaders = new ArrayList<Leaders.Leader>();
                 for (var group : dead) leaders.add(cluster.leader(group));
-                for (var leader : leaders) cluster.kill(leader.node());
+                for (var leader : leaders) cluster.kill(leader.node().name());
                 for (int i = 0; i < dead.size(); i++) cluster.awaitLeaderAfter(dead.get(i), leaders.get(i));
                 for (var group : plan.groups()) Sends.awaitMore(traffic, group);
                 traffic.stop();
                 cluster.bringBack();
-                cluster.requireSound(topic, traffic);
+                cluster.requireSound(topic, traffic.acknowledged());
             }
         }
     }

@@ -1,24 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.failover;
 
-import static io.trijet.integration.cluster.NodeCommands.at;
-import static io.trijet.integration.cluster.NodeCommands.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.answer.NodeAccount.GroupAccount;
-import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.NodePlan;
-import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
+import io.trijet.integration.traffic.Sends;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,26 +23,23 @@ import tools.jackson.databind.JsonNode;
 
 /// A cluster of three grows to five nodes, stands two dead ones, and shrinks to three others, under load, as
 /// `docs/operations.md` says.
+@Tag("long")
 final class GrowingClusterTest {
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(2, Duration.ofMillis(10), OptionalInt.of(1_000));
 
-    private final List<Long> deathsNanos = new ArrayList<>();
+    private int deaths;
 
     @Test
     void three_nodes_become_five_and_three_others() throws Exception {
-        Path directory = Files.createTempDirectory("trijet-growing");
-        try (TestCluster cluster = TestCluster.startIn(
-                directory, ClusterMode.RAFT, 3, TestCluster.nodeCommand(), "add-broker-names-after = 0s")) {
-            TestCluster.writeArgumentFiles(directory);
-            cluster.awaitFirstSend();
-            Connections.admin(cluster.namesrv()).createTopic("growing", 4, Permission.READ_WRITE);
-            try (SendingApplication traffic =
-                    SendingApplication.start(cluster.namesrv(), "growing", SentMessageId.newRun(), PACE)) {
+        try (TestCluster cluster =
+                TestCluster.raft().with("add-broker-names-after", "0s").start()) {
+            cluster.createTopic("growing", 4);
+            try (SendingApplication traffic = cluster.send("growing", PACE)) {
                 List<String> added = cluster.add(2);
                 for (String name : added) cluster.launch(name);
-                assertThat(node(cluster, "add", "n3", "n4")).contains("there is no node 'n3' yet");
-                assertThat(node(cluster, "add", at(cluster, "n3"), at(cluster, "n4")))
+                assertThat(cluster.trijet("node", "add", "n3", "n4")).contains("there is no node 'n3' yet");
+                assertThat(cluster.trijet("node", "add", cluster.at("n3"), cluster.at("n4")))
                         .startsWith("0 ")
                         .contains("any 1 of them may fail", "each broker name is kept on 3 nodes");
                 for (String name : added) cluster.awaitReady(name);
@@ -59,22 +49,25 @@ final class GrowingClusterTest {
                 kill(cluster, "n0");
                 kill(cluster, "n1");
                 Sends.awaitMore(traffic);
-                assertThat(node(cluster, "remove", "n3", "n4", "--dry-run")).contains("n0 is down");
-                assertThat(node(cluster, "remove", "n0", "n1", "n2", "--dry-run"))
+                assertThat(cluster.trijet("node", "remove", "n3", "n4", "--dry-run"))
+                        .contains("n0 is down");
+                assertThat(cluster.trijet("node", "remove", "n0", "n1", "n2", "--dry-run"))
                         .contains("two voters stand no failure");
-                assertThat(node(cluster, "remove", "n0", "n1")).startsWith("0 ").contains("n2, n3, n4", "n0, n1 left");
+                assertThat(cluster.trijet("node", "remove", "n0", "n1"))
+                        .startsWith("0 ")
+                        .contains("n2, n3, n4", "n0, n1 left");
                 kill(cluster, "n2");
                 String successor = cluster.add(1).getFirst();
                 cluster.launch(successor);
-                assertThat(node(cluster, "replace", "n2", "--with", at(cluster, successor), "--dry-run"))
+                assertThat(cluster.trijet("node", "replace", "n2", "--with", cluster.at(successor), "--dry-run"))
                         .contains("these would vote: n3, n4, n5");
-                assertThat(node(cluster, "replace", "n2", "--with", at(cluster, successor)))
+                assertThat(cluster.trijet("node", "replace", "n2", "--with", cluster.at(successor)))
                         .startsWith("0 ")
                         .contains("these vote now: n3, n4, n5", "n2 left the cluster");
                 Sends.awaitMore(traffic);
                 traffic.stop();
-                cluster.awaitConverged("n3", "n4", "n5");
                 requireNoFailure(traffic);
+                cluster.requireSound("growing", traffic.acknowledged(), "n3", "n4", "n5");
             }
         }
     }
@@ -90,29 +83,27 @@ final class GrowingClusterTest {
         });
         for (String name : without) {
             cluster.awaitReady(name);
-            assertThat(cluster.get(name, "/v1/console/messages?topic=growing").findValues("group"))
-                    .extracting(JsonNode::asString)
-                    .contains("broker-a", "broker-b", "broker-c");
+            // A page has the newest messages, which come from all broker names in turn.
+            TestCluster.await("messages of all broker names in the console of " + name)
+                    .untilAsserted(() -> assertThat(cluster.get(name, "/v1/console/messages?topic=growing")
+                                    .findValues("group"))
+                            .extracting(JsonNode::asString)
+                            .contains("broker-a", "broker-b", "broker-c"));
         }
         Sends.awaitMore(traffic);
         requireNoFailure(traffic);
-        assertThat(node(cluster, "copies", "all"))
+        assertThat(cluster.trijet("node", "copies", "all"))
                 .startsWith("0 ")
                 .contains("kept on all nodes", "group broker-c: n0, n1, n2, n3, n4");
     }
 
     /// As with `kubectl scale`: nobody types a command until one is to go.
     @Test
-    @Tag("long")
     void two_nodes_join_by_themselves_and_one_that_was_removed_does_not_come_back() throws Exception {
-        Path directory = Files.createTempDirectory("trijet-growing");
-        try (TestCluster cluster = TestCluster.startIn(directory, ClusterMode.RAFT, 3, TestCluster.nodeCommand())) {
-            TestCluster.writeArgumentFiles(directory);
-            cluster.awaitFirstSend();
-            Connections.admin(cluster.namesrv()).createTopic("growing", 4, Permission.READ_WRITE);
-            try (SendingApplication traffic =
-                    SendingApplication.start(cluster.namesrv(), "growing", SentMessageId.newRun(), PACE)) {
-                assertThat(node(cluster, "copies", "5")).startsWith("0 ");
+        try (TestCluster cluster = TestCluster.raft().start()) {
+            cluster.createTopic("growing", 4);
+            try (SendingApplication traffic = cluster.send("growing", PACE)) {
+                assertThat(cluster.trijet("node", "copies", "5")).startsWith("0 ");
                 List<String> added = cluster.add(2, "join = auto");
                 for (String name : added) cluster.launch(name);
                 for (String name : added) cluster.awaitReady(name);
@@ -131,22 +122,19 @@ final class GrowingClusterTest {
                 cluster.startAndAwait("n4");
                 awaitVoters(cluster, "n0", "n1", "n2", "n3", "n4");
 
-                assertThat(node(cluster, "remove", "n3", "n4", "--linger", "3"))
+                assertThat(cluster.trijet("node", "remove", "n3", "n4", "--linger", "3"))
                         .startsWith("0 ")
                         .contains("n3, n4 left");
                 cluster.kill("n4");
                 cluster.wipe("n4");
                 cluster.launch("n4");
-                Awaitility.await("told why it waits")
-                        .atMost(TestCluster.PATIENCE)
-                        .ignoreExceptions()
+                TestCluster.await("told why it waits")
                         .until(() -> unready(cluster.node("n4")).contains("trijet node add n4@"));
                 awaitVoters(cluster, "n0", "n1", "n2");
                 Sends.awaitMore(traffic);
                 traffic.stop();
-                cluster.awaitConverged("n0", "n1", "n2");
                 requireNoFailure(traffic);
-                cluster.requireSound("growing", traffic, "n0", "n1", "n2");
+                cluster.requireSound("growing", traffic.acknowledged(), "n0", "n1", "n2");
             }
         }
     }
@@ -176,10 +164,10 @@ final class GrowingClusterTest {
 
     private void kill(TestCluster cluster, String name) throws Exception {
         cluster.kill(name);
-        deathsNanos.add(System.nanoTime());
+        deaths++;
     }
 
     private void requireNoFailure(SendingApplication traffic) {
-        Sends.requireNoneFailedButAt(deathsNanos, traffic, PACE.threads());
+        Sends.requireNoneFailed(traffic, deaths * (PACE.threads() - 1));
     }
 }

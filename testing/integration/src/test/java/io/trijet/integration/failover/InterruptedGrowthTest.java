@@ -1,20 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.failover;
 
-import static io.trijet.integration.cluster.NodeCommands.at;
-import static io.trijet.integration.cluster.NodeCommands.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.answer.NodeAccount.GroupAccount;
-import io.trijet.harness.cluster.ClusterMode;
-import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
-import java.nio.file.Files;
+import io.trijet.integration.traffic.Sends;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -24,28 +17,26 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/// A leader is replaced in a cluster with three copies, and nodes are killed while that goes on. Takes minutes:
-/// `docs/testing.md` has the command.
-@Tag("growth")
+/// A leader is replaced in a cluster with three copies, and nodes are killed while that goes on.
+@Tag("long")
 final class InterruptedGrowthTest {
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(2, Duration.ofMillis(10), 20_000, OptionalInt.empty());
     private static final Duration LEAVES_WITHIN = Duration.ofMinutes(5);
 
-    private final List<Long> deathsNanos = new ArrayList<>();
+    private int deaths;
 
     @Test
     void the_change_ends_without_its_command_whoever_dies() throws Exception {
-        var directory = Files.createTempDirectory("trijet-growing");
-        try (var cluster = TestCluster.startIn(directory, ClusterMode.RAFT, 3);
+        try (var cluster = TestCluster.raft().start();
                 var commands = Executors.newVirtualThreadPerTaskExecutor()) {
-            TestCluster.writeArgumentFiles(directory);
-            cluster.awaitFirstSend();
-            Connections.admin(cluster.namesrv()).createTopic("growing", 4, Permission.READ_WRITE);
-            assertThat(node(cluster, "copies", "3")).startsWith("0 ");
-            try (var traffic = SendingApplication.start(cluster.namesrv(), "growing", SentMessageId.newRun(), PACE)) {
+
+            cluster.createTopic("growing", 4);
+            assertThat(cluster.trijet("node", "copies", "3")).startsWith("0 ");
+            try (var traffic = cluster.send("growing", PACE)) {
                 cluster.add(1);
-                var replace = commands.submit(() -> node(cluster, "replace", "n2", "--with", at(cluster, "n3")));
+                var replace =
+                        commands.submit(() -> cluster.trijet("node", "replace", "n2", "--with", cluster.at("n3")));
                 await("the wish", () -> members(cluster).contains("n3"));
                 // The new node does not run yet, and the old one goes on.
                 for (var name : cluster.plan().groups()) Sends.awaitMore(traffic, name);
@@ -71,9 +62,8 @@ final class InterruptedGrowthTest {
                 kill(cluster, "n2");
                 Sends.awaitMore(traffic);
                 traffic.stop();
-                cluster.awaitConverged("n0", "n1", "n3");
-                cluster.requireSound("growing", traffic, "n0", "n1", "n3");
-                Sends.requireNoneFailedButAt(deathsNanos, traffic, PACE.threads());
+                cluster.requireSound("growing", traffic.acknowledged(), "n0", "n1", "n3");
+                Sends.requireNoneFailed(traffic, deaths * (PACE.threads() - 1));
             }
         }
     }
@@ -92,6 +82,6 @@ final class InterruptedGrowthTest {
 
     private void kill(TestCluster cluster, String name) throws Exception {
         cluster.kill(name);
-        deathsNanos.add(System.nanoTime());
+        deaths++;
     }
 }

@@ -3,20 +3,20 @@ package io.trijet.integration.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.ClusterMode;
-import io.trijet.harness.cluster.ClusterPlan;
-import io.trijet.harness.cluster.ClusterShape;
+import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.evidence.Acknowledged;
 import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
-import io.trijet.integration.cluster.HostCluster;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.hosts.Host;
 import io.trijet.integration.hosts.Hosts;
+import io.trijet.integration.traffic.Sends;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,51 +25,69 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A leader that the network cuts off, with clients on both sides: at no time two nodes take messages for one group.
+@Tag("long")
 final class IsolationTest {
     private static final String GROUP = "broker-a";
     private static final int QUEUES = 4;
-    private static final ClusterShape SHAPE = ClusterShape.of(ClusterMode.RAFT, ClusterPlan.Flush.SYNC);
-    /// The longest that a node waits for a leader before it stands for election itself, by default.
-    private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(1_200);
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(2, Duration.ofMillis(5), OptionalInt.of(1_000));
+
+    @TempDir
+    private Path directory;
 
     private final String topic = Clients.unique("isolation");
 
     @Test
     void a_leader_that_is_cut_off_acknowledges_nothing_while_the_others_elect_another() throws Exception {
-        try (var hosts = hosts();
-                var cluster = HostCluster.start(hosts, SHAPE)) {
+        onHosts(Programs.node(), (hosts, cluster) -> {
             cluster.createTopic(topic, QUEUES);
-            var lonely = cluster.awaitLeader(GROUP, cluster.plan().nodes());
-            var others = new ArrayList<>(cluster.plan().nodes());
-            others.remove(lonely.node());
-            try (var inside = application(cluster, List.of(lonely.node()))) {
+            var lonely = cluster.leader(GROUP);
+            int number = cluster.plan().nodes().indexOf(lonely.node());
+            try (var inside = application(hosts, cluster, List.of(lonely.node()))) {
                 Sends.awaitFromEach(inside.traffic(), cluster.plan().groups());
-                cluster.cutOff(lonely.node());
+
+                hosts.cutOff(number);
                 long cutAt = System.nanoTime();
                 long failedBefore = inside.traffic().failedCount();
-                var next = cluster.awaitLeader(GROUP, others);
-                assertThat(next.term()).isGreaterThan(lonely.term());
-                try (var outside = application(cluster, others)) {
+                cluster.awaitLeaderAfter(GROUP, lonely);
+                try (var outside = application(hosts, cluster, cluster.plan().others(lonely.node()))) {
                     Sends.awaitFromEach(outside.traffic(), cluster.plan().groups());
-                    cluster.awaitNotLeading(lonely.node(), GROUP);
+                    TestCluster.await("the old leader to step down")
+                            .until(() ->
+                                    !cluster.replication(lonely.node().name()).leads());
                     awaitFailure(inside.traffic(), failedBefore);
-                    long joinedAt = System.nanoTime();
-                    cluster.join(lonely.node());
+
                     assertThat(inside.traffic().sent())
-                            .noneMatch(sent -> sent.isAcknowledged()
-                                    && sent.endedNanos() - cutAt > ELECTION_TIMEOUT.toNanos()
-                                    && sent.endedNanos() - joinedAt < 0);
+                            .noneMatch(sent -> sent.isAcknowledged() && sent.beganNanos() - cutAt > 0);
+                    hosts.join(number);
                     inside.stop();
                     outside.stop();
-                    cluster.awaitSettled();
+                    cluster.bringBack();
                     cluster.requireSound(topic, acknowledged(inside, outside));
                 }
             }
+        });
+    }
+
+    private interface Scene {
+        void play(Hosts hosts, TestCluster cluster) throws Exception;
+    }
+
+    /// Plays it at the desk, with each node on a host of its own.
+    private void onHosts(NodeCommand command, Scene scene) throws Exception {
+        try (var hosts = hosts()) {
+            var setup = TestCluster.raft().on(hosts.addresses()).startedBy(hosts.entering(command, directory));
+            hosts.desk().call(() -> {
+                try (var cluster = setup.start()) {
+                    scene.play(hosts, cluster);
+                    return true;
+                }
+            });
         }
     }
 
@@ -77,17 +95,16 @@ final class IsolationTest {
     /// gives up a connection after a quarter of an hour.
     @Test
     void a_node_that_is_cut_off_is_dialled_again_without_the_native_library() throws Exception {
-        try (var hosts = hosts();
-                var cluster = HostCluster.start(hosts, SHAPE, "-Dio.netty.transport.noNative=true")) {
+        onHosts(Programs.node("-Dio.netty.transport.noNative=true"), (hosts, cluster) -> {
             var lonely = cluster.plan().nodes().getLast();
             assertThat(Files.readString(lonely.logFile())).contains("transport=nio");
-            cluster.cutOff(lonely);
+            hosts.cutOff(2);
             awaitLogged(lonely, "member=n0 connected=0|member=n1 connected=0");
             for (var other : cluster.plan().nodes().subList(0, 2)) awaitLogged(other, "member=n2 connected=1");
-            cluster.join(lonely);
+            hosts.join(2);
             awaitLogged(lonely, "(?s)connected=0.*connected=2");
-            cluster.awaitSettled();
-        }
+            cluster.bringBack();
+        });
     }
 
     private static void awaitLogged(NodePlan node, String pattern) {
@@ -113,16 +130,16 @@ final class IsolationTest {
 
     private static Hosts hosts() throws InterruptedException {
         try {
-            return Hosts.create(SHAPE.nodes());
+            return Hosts.create(3);
         } catch (IOException e) {
             return Assumptions.abort("network namespaces need root and iproute2: " + e.getMessage());
         }
     }
 
     /// One on the first node's host, that knows these nodes' name servers.
-    private Application application(HostCluster cluster, List<NodePlan> nodes) throws Exception {
+    private Application application(Hosts hosts, TestCluster cluster, List<NodePlan> nodes) throws Exception {
         var nameServers = nodes.stream().map(NodePlan::namesrvAddress).collect(Collectors.joining(";"));
-        var host = cluster.host(nodes.getFirst());
+        var host = hosts.host(cluster.plan().nodes().indexOf(nodes.getFirst()));
         return new Application(
                 host, host.call(() -> SendingApplication.start(nameServers, topic, SentMessageId.newRun(), PACE)));
     }

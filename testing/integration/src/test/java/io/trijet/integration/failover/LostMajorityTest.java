@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.integration.client.Clients;
@@ -20,9 +19,11 @@ import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.common.message.Message;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `raft`: a node that lost its majority lets no client in, and says why over HTTP.
+@Tag("long")
 final class LostMajorityTest {
     private static final Duration BOUND = Duration.ofSeconds(30);
 
@@ -30,7 +31,7 @@ final class LostMajorityTest {
 
     @Test
     void a_node_without_a_majority_refuses_clients_until_another_node_is_back() throws Exception {
-        try (TestCluster cluster = TestCluster.start(ClusterMode.RAFT, 3)) {
+        try (TestCluster cluster = TestCluster.raft().start()) {
             NodePlan left = cluster.node("n2");
             try (Socket broker = connect(left.broker());
                     Socket namesrv = connect(left.namesrv())) {
@@ -60,9 +61,7 @@ final class LostMajorityTest {
         try (Clients clients = new Clients(namesrv)) {
             DefaultMQProducer producer = clients.producer();
             Message message = new Message(topic, "after".getBytes(UTF_8));
-            Awaitility.await("a send to be acknowledged")
-                    .atMost(TestCluster.PATIENCE)
-                    .ignoreExceptions()
+            TestCluster.await("a send to be acknowledged")
                     .until(() -> producer.send(message).getSendStatus() == SendStatus.SEND_OK);
         }
     }

@@ -1,24 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.failover;
 
-import static io.trijet.integration.cluster.NodeCommands.at;
-import static io.trijet.integration.cluster.NodeCommands.node;
-import static io.trijet.integration.cluster.NodeCommands.trijet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.trijet.api.answer.NodeAccount.GroupAccount;
-import io.trijet.harness.cluster.ClusterMode;
-import io.trijet.harness.cluster.ClusterPlan;
-import io.trijet.harness.cluster.ClusterShape;
-import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
-import io.trijet.protocol.Permission;
+import io.trijet.integration.traffic.Sends;
 import io.trijet.tools.cli.Connections;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,33 +22,27 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A running cluster gets broker names, and no node is restarted, as `docs/operations.md` says.
+@Tag("long")
 final class MoreBrokerNamesTest {
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(2, Duration.ofMillis(10), OptionalInt.empty());
     /// Until they come, until producers may know them, and until these ask for routes.
     private static final Duration USED_WITHIN = Duration.ofMinutes(4);
 
-    private static TestCluster start() throws Exception {
-        var directory = Files.createTempDirectory("trijet-growing");
-        var cluster = TestCluster.startGrowing(directory, ClusterShape.of(ClusterMode.RAFT, ClusterPlan.Flush.SYNC));
-        TestCluster.writeArgumentFiles(directory);
-        return cluster;
-    }
-
     @Test
     void a_name_waits_for_the_node_whose_port_is_taken_and_comes_when_it_is_free() throws Exception {
-        try (var cluster = start();
+        try (var cluster = TestCluster.raft().growing().patient().start();
                 var commands = Executors.newVirtualThreadPerTaskExecutor()) {
             int port = cluster.sparePorts("n1").getFirst();
             var taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
-            var adding = commands.submit(() -> trijet(cluster, "broker", "add", "broker-d"));
+            var adding = commands.submit(() -> cluster.trijet("broker", "add", "broker-d"));
             try (taken) {
                 Awaitility.await("the reason")
                         .atMost(TestCluster.PATIENCE)
                         .untilAsserted(() -> assertThat(
                                         cluster.get("n1", "/health/ready").toString())
                                 .contains("broker-d, which this node cannot open", ":" + port));
-                assertThat(trijet(cluster, "status")).contains("broker-d, which this node cannot open");
+                assertThat(cluster.trijet("status")).contains("broker-d, which this node cannot open");
                 assertThat(cluster.get("n0", "/v1/broker-names")
                                 .findValues("state")
                                 .getLast()
@@ -75,15 +61,13 @@ final class MoreBrokerNamesTest {
     }
 
     @Test
-    @Tag("long")
     void one_command_gives_two_new_nodes_their_share_of_the_room_and_of_the_load() throws Exception {
-        try (var cluster = start()) {
-            cluster.awaitFirstSend();
-            Connections.admin(cluster.namesrv()).createTopic("growing", 4, Permission.READ_WRITE);
-            try (var traffic = SendingApplication.start(cluster.namesrv(), "growing", SentMessageId.newRun(), PACE)) {
+        try (var cluster = TestCluster.raft().growing().patient().start()) {
+            cluster.createTopic("growing", 4);
+            try (var traffic = cluster.send("growing", PACE)) {
                 var added = cluster.add(2);
                 for (var name : added) cluster.launch(name);
-                assertThat(node(cluster, "add", at(cluster, "n3"), at(cluster, "n4")))
+                assertThat(cluster.trijet("node", "add", cluster.at("n3"), cluster.at("n4")))
                         .startsWith("0 ");
                 Awaitility.await("sends to new broker names")
                         .atMost(USED_WITHIN)

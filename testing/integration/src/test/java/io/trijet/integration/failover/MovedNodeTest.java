@@ -3,13 +3,10 @@ package io.trijet.integration.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.NodePlan;
-import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
+import io.trijet.integration.traffic.Sends;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -41,11 +38,9 @@ final class MovedNodeTest {
     @CsvSource({"n0 n2 n1, false", "n2 n1 n0, true"})
     void a_node_moves_to_another_address_while_clients_go_on(String order, boolean isDiskNew) throws Exception {
         List<String> names = List.of(order.split(" "));
-        try (TestCluster cluster = TestCluster.start(ClusterMode.RAFT, 3)) {
-            cluster.awaitFirstSend();
-            Connections.admin(cluster.namesrv()).createTopic("moving", 4, Permission.READ_WRITE);
-            try (SendingApplication traffic =
-                    SendingApplication.start(cluster.namesrv(), "moving", SentMessageId.newRun(), PACE)) {
+        try (TestCluster cluster = TestCluster.raft().start()) {
+            cluster.createTopic("moving", 4);
+            try (SendingApplication traffic = cluster.send("moving", PACE)) {
                 move(cluster, cluster.node(names.get(1)));
                 for (String name : names) {
                     assertThat(cluster.process(name).stop(TestCluster.PATIENCE)).isTrue();
@@ -58,7 +53,7 @@ final class MovedNodeTest {
                 Sends.awaitMore(traffic);
                 cluster.startAndAwait(names.getFirst());
                 traffic.stop();
-                cluster.awaitConverged("n0", "n1", "n2");
+                cluster.requireSound("moving", traffic.acknowledged());
             }
         }
     }

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.failover;
 
-import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
-import io.trijet.integration.cluster.RaftCluster;
+import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.traffic.Sends;
 import java.time.Duration;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `raft` with one group: no other broker name can take a client's sends meanwhile.
+@Tag("long")
 final class OneGroupFailoverTest {
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(2, Duration.ofMillis(10), OptionalInt.of(1_000));
@@ -18,19 +20,16 @@ final class OneGroupFailoverTest {
 
     @Test
     void sends_go_on_at_the_next_leader_and_nothing_acknowledged_is_lost() throws Exception {
-        try (var cluster = RaftCluster.start(1)) {
+        try (var cluster = TestCluster.raft().brokerNames(1).start()) {
             var group = cluster.plan().firstGroup();
             cluster.createTopic(topic, 4);
-            try (var traffic =
-                    SendingApplication.start(cluster.plan().namesrvAddresses(), topic, SentMessageId.newRun(), PACE)) {
+            try (var traffic = cluster.send(topic, PACE)) {
                 Sends.awaitMore(traffic);
-                var old = cluster.leader(group);
-                cluster.kill(old.node());
-                cluster.awaitLeaderAfter(group, old);
+                cluster.killLeader(group);
                 Sends.awaitMore(traffic);
                 traffic.stop();
                 cluster.bringBack();
-                cluster.requireSound(topic, traffic);
+                cluster.requireSound(topic, traffic.acknowledged());
             }
         }
     }

@@ -1,23 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.failover;
 
-import static io.trijet.integration.cluster.NodeCommands.at;
-import static io.trijet.integration.cluster.NodeCommands.node;
-import static io.trijet.integration.cluster.NodeCommands.trijet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.trijet.harness.cluster.ClusterMode;
-import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.evidence.SentMessage;
-import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.cluster.TestCluster;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
-import java.nio.file.Files;
+import io.trijet.integration.traffic.Sends;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// One node becomes 3, 5 and 7, one dies for good, and 5 and 3 remain, while an official producer and consumer run
-/// with their default settings. Takes minutes: `docs/testing.md` has the command.
-@Tag("growth")
+/// with their default settings.
+@Tag("long")
 final class OneToSevenTest {
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(2, Duration.ofMillis(10), OptionalInt.empty());
@@ -46,31 +39,31 @@ final class OneToSevenTest {
 
     @Test
     void no_send_fails_nothing_is_lost_and_the_nodes_share_the_messages() throws Exception {
-        var directory = Files.createTempDirectory("trijet-growing");
-        var shape = new ClusterShape(ClusterMode.RAFT, 1, ClusterShape.MAXIMUM_GROUPS, ClusterPlan.Flush.SYNC);
-        try (var cluster = TestCluster.startGrowing(directory, shape);
+
+        try (var cluster = TestCluster.of(ClusterMode.RAFT, 1)
+                        .brokerNames(ClusterShape.MAXIMUM_GROUPS)
+                        .growing()
+                        .start();
                 var clients = new Clients(cluster.namesrv())) {
-            TestCluster.writeArgumentFiles(directory);
+
             addBrokerNames(cluster);
-            cluster.awaitFirstSend();
-            Connections.admin(cluster.namesrv()).createTopic("growing", 2, Permission.READ_WRITE);
+            cluster.createTopic("growing", 2);
             consume(clients);
-            try (var traffic = SendingApplication.start(cluster.namesrv(), "growing", SentMessageId.newRun(), PACE)) {
+            try (var traffic = cluster.send("growing", PACE)) {
                 for (int step = 0; step < 3; step++) {
                     addTwo(cluster);
                     requireEven(cluster, traffic);
                 }
                 cluster.kill("n5");
-                long death = System.nanoTime();
+
                 Sends.awaitMore(traffic);
                 remove(cluster, "n5", "n6");
                 requireEven(cluster, traffic);
                 remove(cluster, "n1", "n4");
                 requireEven(cluster, traffic);
                 traffic.stop();
-                Sends.requireNoneFailedButAt(List.of(death), traffic, PACE.threads());
-                cluster.awaitConverged("n0", "n2", "n3");
-                cluster.requireSound("growing", traffic, "n0", "n2", "n3");
+                Sends.requireNoneFailed(traffic, PACE.threads() - 1);
+                cluster.requireSound("growing", traffic.acknowledged(), "n0", "n2", "n3");
                 requireConsumed(traffic);
                 System.out.println(traffic.told());
             }
@@ -86,7 +79,7 @@ final class OneToSevenTest {
     /// Before the first message, so that all logs are equally long.
     private static void addBrokerNames(TestCluster cluster) throws Exception {
         for (var name : names())
-            assertThat(trijet(cluster, "broker", "add", name)).startsWith("0 ");
+            assertThat(cluster.trijet("broker", "add", name)).startsWith("0 ");
         Awaitility.await("producers may know all")
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> !cluster.get("n0", "/v1/broker-names").toString().contains("readable"));
@@ -106,14 +99,14 @@ final class OneToSevenTest {
     private void addTwo(TestCluster cluster) throws Exception {
         var added = cluster.add(2);
         for (var name : added) cluster.launch(name);
-        assertThat(node(cluster, "add", at(cluster, added.getFirst()), at(cluster, added.getLast())))
+        assertThat(cluster.trijet("node", "add", cluster.at(added.getFirst()), cluster.at(added.getLast())))
                 .startsWith("0 ");
         for (var name : added) cluster.awaitReady(name);
         nodes.addAll(added);
     }
 
     private void remove(TestCluster cluster, String one, String other) throws Exception {
-        assertThat(node(cluster, "remove", one, other)).startsWith("0 ");
+        assertThat(cluster.trijet("node", "remove", one, other)).startsWith("0 ");
         for (var name : List.of(one, other)) cluster.kill(name);
         nodes.removeAll(List.of(one, other));
     }

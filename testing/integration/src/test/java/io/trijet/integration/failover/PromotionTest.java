@@ -13,18 +13,19 @@ import io.trijet.integration.cluster.TestCluster;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Changing the leader by hand: with the master's help, without it, and when it would cost something.
+@Tag("long")
 final class PromotionTest {
     private final String topic = Clients.unique("promotion");
 
     @Test
     void a_living_master_hands_over_and_becomes_a_slave() throws Exception {
-        try (TestCluster cluster = TestCluster.start(ClusterMode.SYNC, 3);
+        try (TestCluster cluster = TestCluster.of(ClusterMode.SYNC, 3).start();
                 Clients clients = new Clients(cluster.namesrv())) {
             DefaultMQProducer producer = clients.producer();
             for (int i = 0; i < 20; i++) producer.send(message("m" + i));
@@ -40,7 +41,7 @@ final class PromotionTest {
 
     @Test
     void a_promotion_that_could_lose_acknowledged_messages_is_refused_until_that_is_accepted() throws Exception {
-        try (TestCluster cluster = TestCluster.start(ClusterMode.SYNC, 3);
+        try (TestCluster cluster = TestCluster.of(ClusterMode.SYNC, 3).start();
                 Clients clients = new Clients(cluster.namesrv())) {
             DefaultMQProducer producer = clients.producer();
             for (int i = 0; i < 20; i++) producer.send(message("m" + i));
@@ -62,7 +63,7 @@ final class PromotionTest {
 
     @Test
     void a_restarted_master_leads_again_in_a_higher_term_once_its_slaves_agree() throws Exception {
-        try (TestCluster cluster = TestCluster.start(ClusterMode.SYNC, 2);
+        try (TestCluster cluster = TestCluster.of(ClusterMode.SYNC, 2).start();
                 Clients clients = new Clients(cluster.namesrv())) {
             DefaultMQProducer producer = clients.producer();
             producer.send(message("before"));
@@ -84,7 +85,7 @@ final class PromotionTest {
     @Test
     void a_groups_offsets_are_known_to_the_promoted_node() throws Exception {
         String group = Clients.unique("cg");
-        try (TestCluster cluster = TestCluster.start(ClusterMode.SYNC, 3);
+        try (TestCluster cluster = TestCluster.of(ClusterMode.SYNC, 3).start();
                 Clients clients = new Clients(cluster.namesrv())) {
             DefaultMQProducer producer = clients.producer();
             for (int i = 0; i < 50; i++) producer.send(message("m" + i));
@@ -118,12 +119,7 @@ final class PromotionTest {
     }
 
     private DefaultMQPushConsumer pushConsumer(Clients clients, String group, Received received) throws Exception {
-        DefaultMQPushConsumer consumer = clients.pushConsumer(group);
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.concurrently());
-        consumer.start();
-        return consumer;
+        return clients.consume(group, topic, received.concurrently());
     }
 
     private Message message(String body) {

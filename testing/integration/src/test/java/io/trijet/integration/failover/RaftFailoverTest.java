@@ -4,7 +4,6 @@ package io.trijet.integration.failover;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.evidence.Acknowledged;
 import io.trijet.harness.evidence.MessageBody;
@@ -13,7 +12,8 @@ import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
-import io.trijet.integration.cluster.RaftCluster;
+import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.traffic.Sends;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +23,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.exception.RemotingException;
@@ -36,10 +35,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `raft` under the unmodified official client: whatever happens to a node, nothing acknowledged is lost, and what
 /// can go on goes on. One cluster of three groups for all tests; each leaves it whole.
+@Tag("long")
 final class RaftFailoverTest {
     private static final String GROUP = "broker-a";
     private static final int GROUPS = 3;
@@ -52,13 +53,13 @@ final class RaftFailoverTest {
     private static final SendingApplication.Pace LOOKING_OFTEN =
             new SendingApplication.Pace(PACE.threads(), PACE.pause(), OptionalInt.of(1_000));
 
-    private static RaftCluster cluster;
+    private static TestCluster cluster;
 
     private final String topic = Clients.unique("raft");
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = RaftCluster.start(GROUPS);
+        cluster = TestCluster.raft().start();
     }
 
     @AfterAll
@@ -77,44 +78,41 @@ final class RaftFailoverTest {
     }
 
     @Test
-    void a_killed_leader_costs_no_send_that_begins_after_its_death() throws Exception {
-        try (var traffic = traffic(cluster.plan().nodes())) {
+    void a_killed_leader_costs_no_send() throws Exception {
+        try (var traffic = cluster.send(topic, PACE)) {
             Sends.awaitFromEach(traffic, cluster.plan().groups());
-            var old = cluster.leader(GROUP);
-            cluster.kill(old.node());
-            long killed = System.nanoTime();
-            cluster.awaitLeaderAfter(GROUP, old);
+            cluster.killLeader(GROUP);
             Sends.awaitMore(traffic);
             cluster.bringBack();
             Sends.awaitMore(traffic, GROUP);
             traffic.stop();
-            Sends.requireNoneFailedThatBeganAfter(killed, traffic);
+            Sends.requireNoneFailed(traffic, PACE.threads() - 1);
             cluster.bringBack();
-            cluster.requireSound(topic, traffic);
+            cluster.requireSound(topic, traffic.acknowledged());
         }
     }
 
     @Test
     void all_nodes_are_restarted_one_by_one_and_sends_go_on() throws Exception {
-        try (var traffic = traffic(cluster.plan().nodes(), LOOKING_OFTEN)) {
+        try (var traffic = cluster.send(topic, LOOKING_OFTEN)) {
             Sends.awaitFromEach(traffic, cluster.plan().groups());
             cluster.restartAll();
             Sends.awaitMore(traffic);
             traffic.stop();
-            Sends.requireNoneFailedButThoseForgotten(traffic, PACE.threads());
+            Sends.requireNoneFailed(traffic, PACE.threads());
             cluster.bringBack();
-            cluster.requireSound(topic, traffic);
+            cluster.requireSound(topic, traffic.acknowledged());
         }
     }
 
     @Test
     void what_was_acknowledged_is_there_after_all_nodes_died_at_once() throws Exception {
-        try (var traffic = traffic(cluster.plan().nodes())) {
+        try (var traffic = cluster.send(topic, PACE)) {
             Sends.awaitFromEach(traffic, cluster.plan().groups());
-            for (var node : cluster.plan().nodes()) cluster.kill(node);
+            for (var node : cluster.plan().nodes()) cluster.kill(node.name());
             traffic.stop();
             cluster.bringBack();
-            cluster.requireSound(topic, traffic);
+            cluster.requireSound(topic, traffic.acknowledged());
         }
     }
 
@@ -123,22 +121,26 @@ final class RaftFailoverTest {
         var nodes = cluster.plan().nodes();
         var empty = nodes.get(2);
         var other = nodes.get(1);
-        try (var before = traffic(nodes)) {
+        try (var before = cluster.send(topic, PACE)) {
             Sends.awaitFromEach(before, cluster.plan().groups());
             before.stop();
-            cluster.kill(empty);
-            cluster.wipe(empty);
+            cluster.wipe(empty.name());
             cluster.bringBack();
-            cluster.awaitVoter(empty);
+            TestCluster.await(empty.name() + " to be admitted")
+                    .until(() -> cluster.replications(empty.name()).stream()
+                            .allMatch(group -> group.leads() || group.role().equals("follower")));
 
             // Only with its vote and its disk there is a majority.
-            cluster.kill(other);
+            cluster.kill(other.name());
             for (var group : cluster.plan().groups()) cluster.leader(group);
-            try (var after = traffic(List.of(nodes.getFirst(), empty))) {
+            try (var after = cluster.send(topic, PACE, nodes.getFirst(), empty)) {
                 Sends.awaitFromEach(after, cluster.plan().groups());
                 after.stop();
                 cluster.bringBack();
-                cluster.requireSound(topic, before, after);
+                cluster.requireSound(
+                        topic,
+                        Stream.concat(before.acknowledged().stream(), after.acknowledged().stream())
+                                .toList());
             }
         }
     }
@@ -147,7 +149,7 @@ final class RaftFailoverTest {
     void a_leader_that_slept_through_its_deposition_acknowledges_nothing_of_its_own() throws Exception {
         var queue = new MessageQueue(topic, GROUP, 0);
         var run = SentMessageId.newRun();
-        try (var clients = new Clients(cluster.plan().namesrvAddresses());
+        try (var clients = new Clients(cluster.namesrv());
                 var threads = Executors.newCachedThreadPool()) {
             var producer = clients.producer();
             var acknowledged = new ArrayList<Acknowledged>();
@@ -155,13 +157,13 @@ final class RaftFailoverTest {
             assertThat(acknowledged).hasSize(1);
 
             var old = cluster.leader(GROUP);
-            cluster.process(old.node()).pause();
+            cluster.process(old.node().name()).pause();
             // They lie in the sleeper's sockets when it wakes up and believes that it leads.
             List<Future<Optional<Acknowledged>>> waiting = IntStream.rangeClosed(1, 8)
                     .mapToObj(stream -> threads.submit(() -> send(producer, queue, new SentMessageId(run, stream, 0))))
                     .toList();
             cluster.awaitLeaderAfter(GROUP, old);
-            cluster.process(old.node()).resume();
+            cluster.process(old.node().name()).resume();
             for (var send : waiting) send.get().ifPresent(acknowledged::add);
             cluster.bringBack();
 
@@ -174,23 +176,20 @@ final class RaftFailoverTest {
     void a_consumer_goes_on_where_it_was_after_a_switch() throws Exception {
         var group = Clients.unique("cg");
         int count = GROUPS * QUEUES * 3;
-        try (var clients = new Clients(cluster.plan().namesrvAddresses())) {
+        try (var clients = new Clients(cluster.namesrv())) {
             sendToAllQueues(clients.producer(), "before", count);
             var first = new Received();
-            var consumer = consumer(clients, group, first);
-            consumer.start();
+            var consumer = clients.consume(group, topic, first.concurrently());
             first.await(count);
             clients.endWithoutLag(consumer, topic);
         }
         var old = cluster.leader(GROUP);
-        cluster.kill(old.node());
+        cluster.kill(old.node().name());
         cluster.awaitLeaderAfter(GROUP, old);
-        try (var clients = new Clients(addresses(cluster.plan().nodes().stream()
-                .filter(node -> !node.equals(old.node()))
-                .toList()))) {
+        try (var clients = new Clients(addresses(cluster.plan().others(old.node())))) {
             sendToAllQueues(clients.producer(), "after", count);
             var second = new Received();
-            consumer(clients, group, second).start();
+            clients.consume(group, topic, second.concurrently());
             second.await(count);
             assertThat(second.bodies())
                     .containsExactlyInAnyOrderElementsOf(IntStream.range(0, count)
@@ -203,7 +202,7 @@ final class RaftFailoverTest {
     @Test
     void delayed_messages_come_once_while_leaders_die() throws Exception {
         int count = 600;
-        try (var clients = new Clients(cluster.plan().namesrvAddresses())) {
+        try (var clients = new Clients(cluster.namesrv())) {
             var producer = clients.producer();
             var queues = producer.fetchPublishMessageQueues(topic);
             for (int i = 0; i < count; i++) {
@@ -212,34 +211,19 @@ final class RaftFailoverTest {
                 assertThat(producer.send(message, queues.get(i % queues.size())).getSendStatus())
                         .isEqualTo(SendStatus.SEND_OK);
             }
-            var received = new Received();
-            consumer(clients, Clients.unique("cg"), received).start();
+            var received = clients.read(topic);
             received.await(1);
             for (var group : cluster.plan().groups()) {
-                var old = cluster.leader(group);
-                cluster.kill(old.node());
-                cluster.awaitLeaderAfter(group, old);
+                cluster.killLeader(group);
                 cluster.bringBack();
             }
             received.await(count);
-            var places = received.messages().stream()
-                    .collect(Collectors.toMap(
-                            message -> message.getBrokerName() + message.getQueueId() + ":" + message.getQueueOffset(),
-                            message -> new String(message.getBody(), UTF_8),
-                            (one, other) -> one));
-            assertThat(places.values())
+            assertThat(received.distinct())
+                    .extracting(message -> new String(message.getBody(), UTF_8))
                     .containsExactlyInAnyOrderElementsOf(IntStream.range(0, count)
                             .mapToObj(i -> "delayed " + i)
                             .toList());
         }
-    }
-
-    private SendingApplication traffic(List<NodePlan> nodes) throws ClusterException {
-        return traffic(nodes, PACE);
-    }
-
-    private SendingApplication traffic(List<NodePlan> nodes, SendingApplication.Pace pace) throws ClusterException {
-        return SendingApplication.start(addresses(nodes), topic, SentMessageId.newRun(), pace);
     }
 
     private static String addresses(List<NodePlan> nodes) {
@@ -269,13 +253,5 @@ final class RaftFailoverTest {
             assertThat(producer.send(message, queues.get(i % queues.size())).getSendStatus())
                     .isEqualTo(SendStatus.SEND_OK);
         }
-    }
-
-    private DefaultMQPushConsumer consumer(Clients clients, String group, Received received) throws MQClientException {
-        var consumer = clients.pushConsumer(group);
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.concurrently());
-        return consumer;
     }
 }

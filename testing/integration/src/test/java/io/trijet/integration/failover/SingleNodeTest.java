@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.integration.client.Clients;
-import io.trijet.integration.client.Received;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,20 +14,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `single`: one node, one disk, and what was acknowledged is on it.
+@Tag("long")
 final class SingleNodeTest {
     private final String topic = Clients.unique("single");
 
     @Test
     void everything_acknowledged_is_there_after_kill_dash_nine_and_restart() throws Exception {
-        try (TestCluster cluster = TestCluster.start(ClusterMode.SINGLE, 1)) {
+        try (TestCluster cluster = TestCluster.of(ClusterMode.SINGLE, 1).start()) {
             try (Clients clients = new Clients(cluster.namesrv())) {
                 DefaultMQProducer producer = clients.producer();
                 for (int i = 0; i < 500; i++) producer.send(new Message(topic, ("m" + i).getBytes(UTF_8)));
@@ -41,7 +41,7 @@ final class SingleNodeTest {
     /// What a node still has and its cluster does not: here the cluster has lost all.
     @Test
     void messages_are_read_from_a_stopped_nodes_log_and_sent_again(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = TestCluster.start(ClusterMode.SINGLE, 1)) {
+        try (TestCluster cluster = TestCluster.of(ClusterMode.SINGLE, 1).start()) {
             try (Clients clients = new Clients(cluster.namesrv())) {
                 DefaultMQProducer producer = clients.producer();
                 for (int i = 0; i < 20; i++)
@@ -50,7 +50,7 @@ final class SingleNodeTest {
             cluster.kill("n0");
             Path saved = directory.resolve("messages.jsonl");
             String data = cluster.node("n0").data().toString();
-            assertThat(run(TestCluster.nodeCommand().line("log", "messages", data), saved))
+            assertThat(run(Programs.node().line("log", "messages", data), saved))
                     .isZero();
             cluster.wipe("n0");
             cluster.startAndAwait("n0");
@@ -64,7 +64,7 @@ final class SingleNodeTest {
 
     @Test
     void the_send_command_outlasts_a_node_that_does_not_answer_for_seconds(@TempDir Path directory) throws Exception {
-        try (TestCluster cluster = TestCluster.start(ClusterMode.SINGLE, 1)) {
+        try (TestCluster cluster = TestCluster.of(ClusterMode.SINGLE, 1).start()) {
             cluster.process("n0").pause();
             Path told = directory.resolve("told");
             Process sending = start(send(cluster, "--topic=" + topic), told);
@@ -76,14 +76,7 @@ final class SingleNodeTest {
     }
 
     private static List<String> send(TestCluster cluster, String what) {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.trijet.tools.Main",
-                "send",
-                what,
-                "--namesrv=" + cluster.namesrv());
+        return Programs.line("tools", "send", what, "--namesrv=" + cluster.namesrv());
     }
 
     private static int run(List<String> command, Path output) throws Exception {
@@ -99,12 +92,7 @@ final class SingleNodeTest {
 
     private void assertHas(TestCluster cluster, int messages) throws Exception {
         try (Clients clients = new Clients(cluster.namesrv())) {
-            Received received = new Received();
-            DefaultMQPushConsumer consumer = clients.pushConsumer(Clients.unique("cg"));
-            consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-            consumer.subscribe(topic, "*");
-            consumer.registerMessageListener(received.concurrently());
-            consumer.start();
+            var received = clients.read(topic);
             received.await(messages);
             assertThat(received.bodies())
                     .containsExactlyInAnyOrderElementsOf(

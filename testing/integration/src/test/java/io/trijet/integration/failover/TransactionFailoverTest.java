@@ -5,35 +5,36 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.integration.client.Clients;
-import io.trijet.integration.client.Received;
-import io.trijet.integration.cluster.RaftCluster;
 import io.trijet.integration.cluster.TestCluster;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
 import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The leader dies after it has stored a half message and before it hears the producer's decision, which is
 /// sent one-way and lost: the next leader asks, and the transaction ends as the producer decided.
+@Tag("long")
 final class TransactionFailoverTest {
     private static final String GROUP = "broker-a";
 
-    private static RaftCluster cluster;
+    private static TestCluster cluster;
 
     private final String topic = Clients.unique("transactions");
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = RaftCluster.start(1, TestCluster.nodeCommand(), Map.of("transaction-check-interval", "2s"));
+        cluster = TestCluster.raft()
+                .brokerNames(1)
+                .with(Map.of("transaction-check-interval", "2s"))
+                .start();
     }
 
     @AfterAll
@@ -48,7 +49,7 @@ final class TransactionFailoverTest {
         @Override
         public LocalTransactionState executeLocalTransaction(Message message, Object argument) {
             try {
-                cluster.kill(cluster.leader(GROUP).node());
+                cluster.kill(cluster.leader(GROUP).node().name());
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
@@ -71,7 +72,7 @@ final class TransactionFailoverTest {
     @Test
     void a_decision_that_is_lost_with_the_leader_is_asked_for_by_the_next_one() throws Exception {
         cluster.createTopic(topic, 1);
-        try (Clients clients = new Clients(cluster.plan().namesrvAddresses())) {
+        try (Clients clients = new Clients(cluster.namesrv())) {
             KillingListener listener = new KillingListener();
             TransactionMQProducer producer = clients.transactionProducer(Clients.unique("pg"), listener);
             for (int i = 0; i < 4; i++) {
@@ -79,12 +80,7 @@ final class TransactionFailoverTest {
                 producer.sendMessageInTransaction(new Message(topic, tag, (tag + " " + i).getBytes(UTF_8)), null);
                 cluster.bringBack();
             }
-            Received received = new Received();
-            DefaultMQPushConsumer consumer = clients.pushConsumer(Clients.unique("cg"));
-            consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-            consumer.subscribe(topic, "*");
-            consumer.registerMessageListener(received.concurrently());
-            consumer.start();
+            var received = clients.read(topic);
 
             received.await(2);
 

@@ -4,15 +4,12 @@ package io.trijet.integration.failover;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.ClusterDirectory;
 import io.trijet.harness.cluster.ClusterMode;
-import io.trijet.harness.cluster.ClusterPlan;
-import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.cluster.NodePlan;
-import io.trijet.harness.cluster.PortPlan;
 import io.trijet.integration.client.Clients;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,10 +24,12 @@ import org.apache.rocketmq.common.message.Message;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `trijet server --watchdog`: a node and its parent, and what becomes of either when the other dies.
+@Tag("long")
 final class WatchedServerTest {
     private static final Duration TRUSTED_AFTER = Duration.ofSeconds(4);
 
@@ -40,18 +39,15 @@ final class WatchedServerTest {
     private final NodeApiClient http = new NodeApiClient();
     private final List<ProcessHandle> seen = new ArrayList<>();
     private NodeCommand command;
+    private TestCluster cluster;
     private NodePlan node;
     private Path log;
 
     @BeforeEach
     void form() throws Exception {
-        command = TestCluster.nodeCommand();
-        ClusterPlan plan = ClusterPlan.of(
-                new ClusterShape(ClusterMode.SINGLE, 1, ClusterMode.SINGLE.defaultGroups(), ClusterPlan.Flush.SYNC),
-                directory,
-                PortPlan.startingAt(TestCluster.freeBlock()));
-        new ClusterDirectory(directory).prepare(plan, command);
-        node = plan.nodes().getFirst();
+        command = Programs.node();
+        cluster = TestCluster.of(ClusterMode.SINGLE, 1).format();
+        node = cluster.node("n0");
         log = directory.resolve("server.log");
     }
 
@@ -59,7 +55,9 @@ final class WatchedServerTest {
     void end() {
         // The parent first: it would start its child again.
         seen.forEach(ProcessHandle::destroyForcibly);
+        for (var process : seen) process.onExit().join();
         http.close();
+        cluster.close();
     }
 
     private Process start() throws IOException {
@@ -182,9 +180,7 @@ final class WatchedServerTest {
         try (Clients clients = new Clients(node.namesrvAddress())) {
             DefaultMQProducer producer = clients.producer();
             Message message = new Message(Clients.unique("watched"), "after".getBytes(UTF_8));
-            Awaitility.await("a send to be acknowledged")
-                    .atMost(TestCluster.PATIENCE)
-                    .ignoreExceptions()
+            TestCluster.await("a send to be acknowledged")
                     .until(() -> producer.send(message).getSendStatus() == SendStatus.SEND_OK);
         }
     }

@@ -32,6 +32,7 @@ public final class Host implements AutoCloseable {
             return thread.submit(work).get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Exception cause) throw cause;
+            if (e.getCause() instanceof Error cause) throw cause;
             throw e;
         }
     }

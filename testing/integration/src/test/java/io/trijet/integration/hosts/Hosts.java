@@ -1,23 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.hosts;
 
+import io.trijet.harness.cluster.NodeCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Hosts that see only each other: a network namespace for each, joined by a bridge in one more. Needs root and
-/// `ip`.
+/// `ip`. From the `desk`, in the bridge's namespace, each host is reached by a link of its own that is never cut.
 ///
 /// Nothing of it is seen outside, and it is gone when closed; processes on the hosts must have ended before.
 public final class Hosts implements AutoCloseable {
     private static final String BRIDGE = "br0";
+    private static final String DESK = "10.78.0.1";
     private static final String SUBNET = "10.77.0.";
 
     private final String switchName = "trijet-" + ProcessHandle.current().pid() + "-sw";
     private final List<String> namespaces = new ArrayList<>();
     private final List<Host> hosts = new ArrayList<>();
+
+    private @Nullable Host desk;
 
     private Hosts() {}
 
@@ -28,6 +37,10 @@ public final class Hosts implements AutoCloseable {
             hosts.addNamespace(hosts.switchName);
             hosts.inSwitch("link", "add", BRIDGE, "type", "bridge");
             hosts.inSwitch("link", "set", BRIDGE, "up");
+            hosts.inSwitch("link", "set", "lo", "up");
+            // The ports of nodes are probed from there.
+            ip("netns", "exec", hosts.switchName, "sh", "-c", "echo 1 >/proc/sys/net/ipv4/ip_nonlocal_bind");
+            hosts.desk = new Host(hosts.switchName, DESK);
             for (int i = 0; i < count; i++) hosts.add(i);
             return hosts;
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -45,6 +58,13 @@ public final class Hosts implements AutoCloseable {
         ip("-n", name, "addr", "add", address + "/24", "dev", "eth0");
         ip("-n", name, "link", "set", "eth0", "up");
         ip("-n", name, "link", "set", "lo", "up");
+        var link = "desk" + number;
+        ip("link", "add", "eth1", "netns", name, "type", "veth", "peer", "name", link, "netns", switchName);
+        ip("-n", name, "link", "set", "eth1", "up");
+        ip("-n", name, "route", "add", DESK, "dev", "eth1");
+        inSwitch("addr", "add", DESK, "dev", link);
+        inSwitch("link", "set", link, "up");
+        inSwitch("route", "add", address, "dev", link);
         hosts.add(new Host(name, address));
     }
 
@@ -55,6 +75,26 @@ public final class Hosts implements AutoCloseable {
 
     public Host host(int number) {
         return hosts.get(number);
+    }
+
+    public Host desk() {
+        return Objects.requireNonNull(desk);
+    }
+
+    public List<String> addresses() {
+        return hosts.stream().map(Host::address).toList();
+    }
+
+    /// Starts node `nN` on host N, by a script in `directory`.
+    public NodeCommand entering(NodeCommand usual, Path directory) throws IOException {
+        var script = Files.writeString(directory.resolve("enter-host"), """
+                #!/bin/sh
+                for word; do case $word in *.conf) number=${word##*/n} ;; esac; done
+                exec nsenter --net=/run/netns/trijet-%d-${number%%.conf} %s "$@"
+                """.formatted(
+                        ProcessHandle.current().pid(), usual.java()));
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        return new NodeCommand(script, usual.jvmArguments());
     }
 
     /// From now on every packet from or to this host vanishes, and nobody is told.
@@ -86,6 +126,7 @@ public final class Hosts implements AutoCloseable {
     @Override
     public void close() throws IOException {
         for (var host : hosts) host.close();
+        if (desk != null) desk.close();
         var trouble = new IOException("network namespaces are left over");
         for (var name : namespaces) {
             try {

@@ -4,6 +4,7 @@ package io.trijet.integration.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.cluster.LabPause;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.lab.Lab;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class BenchmarkTest {
 
     @Test
     void the_benchmark_makes_room_tells_where_it_is_and_ends_with_its_figures() throws Exception {
-        TestCluster.writeArgumentFiles(directory);
+        Programs.useBuild();
         var data = directory.resolve("data");
         var settings = TestLab.settings(data, Optional.of(1));
         try (var _ = Lab.open(settings, false);

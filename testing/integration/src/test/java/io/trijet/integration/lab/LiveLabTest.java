@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /// The live state and the actions of `/v1`, on a real `raft` cluster of one group that is broken meanwhile.
+@Tag("long")
 final class LiveLabTest {
     private static final String GROUP = "broker-a";
 
@@ -296,7 +297,6 @@ final class LiveLabTest {
 
     /// The first three reach the new ones by one relay, which has to tell them apart.
     @Test
-    @Tag("long")
     void three_nodes_become_five_under_load_of_which_any_two_may_fail_also_after_a_restart_of_the_lab()
             throws Exception {
         curl.post("/v1/traffic", "{\"perSecond\":100,\"size\":256}");

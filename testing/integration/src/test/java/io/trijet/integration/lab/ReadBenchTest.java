@@ -4,7 +4,7 @@ package io.trijet.integration.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.bench.ReadCommand;
-import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.exit.ExitCode;
 import java.io.PrintWriter;
@@ -25,7 +25,7 @@ final class ReadBenchTest {
     @ParameterizedTest
     @ValueSource(strings = {"official", "grpc"})
     void every_group_is_given_every_message(String client) throws Exception {
-        TestCluster.writeArgumentFiles(directory);
+        Programs.useBuild();
         var out = new StringWriter();
         int code = CommandLineProgram.parserOf(new ReadCommand())
                 .setOut(new PrintWriter(out, true))

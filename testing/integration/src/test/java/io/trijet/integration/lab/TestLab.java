@@ -4,6 +4,7 @@ package io.trijet.integration.lab;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.ClusterSecurity;
 import io.trijet.harness.cluster.PortPlan;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.lab.Lab;
 import io.trijet.lab.http.ListenAddress;
@@ -20,7 +21,7 @@ final class TestLab {
                 data,
                 PortPlan.startingAt(TestCluster.freeBlock()),
                 ListenAddress.LOCAL,
-                TestCluster.nodeCommand(),
+                Programs.node(),
                 new Lab.Forming(ClusterPlan.Flush.SYNC, groups, new ClusterSecurity.Wish(false, false)),
                 new Lab.Care(true, true, true));
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.SharedCluster;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.protocol.Permission;
@@ -15,13 +16,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `trijet mirror` from Apache RocketMQ, as a process that is killed while it copies.
+@Tag("long")
 final class MirrorFromRocketMqTest {
     private static final int BATCHES = 20;
     private static final int MESSAGES = 100 * BATCHES;
@@ -33,7 +35,7 @@ final class MirrorFromRocketMqTest {
 
     @Test
     void a_killed_mirror_goes_on_without_a_gap_and_in_order() throws Exception {
-        TestCluster.writeArgumentFiles(directory);
+
         try (var old = OldCluster.start();
                 var there = new Clients(old.nameServer());
                 var here = new Clients(SharedCluster.namesrv())) {
@@ -80,11 +82,7 @@ final class MirrorFromRocketMqTest {
 
     private Received consume(Clients clients) throws Exception {
         var received = new Received();
-        var consumer = clients.pushConsumer(Clients.unique("reader"));
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.orderly());
-        consumer.start();
+        clients.consume(Clients.unique("reader"), topic, received.orderly());
         return received;
     }
 
@@ -92,7 +90,7 @@ final class MirrorFromRocketMqTest {
         var line = new ArrayList<>(
                 List.of("mirror", "--from", old.nameServer(), "--to", SharedCluster.namesrv(), "--topics", topic));
         line.addAll(List.of(options));
-        return new ProcessBuilder(TestCluster.program("tools", line.toArray(String[]::new)))
+        return new ProcessBuilder(Programs.line("tools", line.toArray(String[]::new)))
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("mirror.log").toFile())
                 .start();

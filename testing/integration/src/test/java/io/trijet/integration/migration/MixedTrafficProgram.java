@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.migration;
 
+import io.trijet.integration.client.Clients;
+import io.trijet.integration.traffic.Application;
 import java.io.OutputStream;
 
-/// `MixedTraffic` as a program, with the version of the official client that is on its class path. It goes on until
+/// `Application` as a program, with the version of the official client that is on its class path. It goes on until
 /// its input ends, and then says how it went. Its exit code is 0 if no send failed and every message was consumed.
 final class MixedTrafficProgram {
     private MixedTrafficProgram() {}
@@ -14,7 +16,7 @@ final class MixedTrafficProgram {
     }
 
     private static boolean isSound(String nameServer) {
-        try (var traffic = MixedTraffic.start(nameServer)) {
+        try (var traffic = Application.start(new Clients(nameServer), Application.MIXED)) {
             System.in.transferTo(OutputStream.nullOutputStream());
             traffic.finish();
             System.out.println(traffic + " " + traffic.failures());

@@ -3,6 +3,8 @@ package io.trijet.integration.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.harness.workload.SendingApplication;
+import io.trijet.tools.wire.AckStatus;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +29,8 @@ final class OtherClients implements AutoCloseable {
         var classPath = List.of(
                 version.jars() + File.separator + "*",
                 placeOf(MixedTrafficProgram.class),
+                placeOf(SendingApplication.class),
+                placeOf(AckStatus.class),
                 placeOf(Awaitility.class),
                 placeOf(Matcher.class));
         var line = List.of(

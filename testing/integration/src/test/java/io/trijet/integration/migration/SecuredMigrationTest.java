@@ -8,7 +8,7 @@ import io.trijet.api.ApiTls;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.harness.cluster.ShortProcess;
 import io.trijet.integration.client.Clients;
-import io.trijet.integration.cluster.RaftCluster;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.runtime.certificate.Issuer;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A cluster of RocketMQ and one of Trijet that speak TLS only and serve only users.
-@Tag("takeover")
+@Tag("long")
 final class SecuredMigrationTest {
     private static final String ADMIN = "admin-of-old";
     /// Version 4 wants more than 6 characters.
@@ -122,7 +122,7 @@ final class SecuredMigrationTest {
                 admin.createAcl(broker, "User:" + TEAM, resources, List.of("Pub", "Sub"), List.of(), "Allow");
             }
             settings.put("register-with", old.nameServer());
-            try (var cluster = RaftCluster.start(3, TestCluster.nodeCommand(), settings)) {
+            try (var cluster = TestCluster.raft().with(settings).start()) {
                 old.awaitBrokers(cluster.plan().groups());
                 copy(old, cluster, trust);
                 // It knows only the old name server.
@@ -134,7 +134,7 @@ final class SecuredMigrationTest {
                                 .contains(producer.send(new Message(TOPIC, new byte[1]))
                                         .getMessageQueue()
                                         .getBrokerName()));
-                try (var others = Clients.secured(cluster.plan().namesrvAddresses(), as(TEAM))) {
+                try (var others = Clients.secured(cluster.namesrv(), as(TEAM))) {
                     var refused = others.producer();
                     assertThatThrownBy(() -> refused.send(new Message("two-orders", new byte[1])))
                             .hasStackTraceContaining("two-orders");
@@ -144,11 +144,11 @@ final class SecuredMigrationTest {
     }
 
     /// In a process of its own, which is a user of this cluster.
-    private void copy(OldCluster old, RaftCluster cluster, Path trust) throws Exception {
-        TestCluster.writeArgumentFiles(directory);
+    private void copy(OldCluster old, TestCluster cluster, Path trust) throws Exception {
+
         var line = new ArrayList<>(
                 List.of("env", "TRIJET_CREDENTIALS=" + directory.resolve("admin"), "TRIJET_TLS_TRUST=" + trust));
-        line.addAll(TestCluster.program(
+        line.addAll(Programs.line(
                 "tools",
                 "takeover",
                 "copy",
@@ -159,7 +159,7 @@ final class SecuredMigrationTest {
                 "--from-trust",
                 trust.toString(),
                 "--namesrv",
-                cluster.plan().namesrvAddresses()));
+                cluster.namesrv()));
         var copied = ShortProcess.run(line, TestCluster.PATIENCE);
         assertThat(copied.isDone()).as(copied.said()).isTrue();
         assertThat(copied.said()).contains(TEAM, TOPIC);

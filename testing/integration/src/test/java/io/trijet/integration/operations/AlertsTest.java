@@ -5,14 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.trijet.harness.chaos.fault.ClockJump;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.cluster.ShortProcess;
+import io.trijet.harness.fault.ClockJump;
 import io.trijet.harness.machine.BackgroundCommand;
 import io.trijet.harness.machine.FsyncTracer;
 import io.trijet.harness.machine.Prerequisite;
 import io.trijet.integration.client.Clients;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,9 +36,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The alerts of the package, in a Prometheus that watches real nodes. Takes minutes, so that only who asks
-/// for it runs it: `docs/testing.md`.
-@Tag("alerts")
+/// The alerts of the package, in a Prometheus that watches real nodes.
+@Tag("long")
 final class AlertsTest {
     private static final String DISK = "3G";
     private static final int SLOW_MILLIS = 300;
@@ -69,13 +69,11 @@ final class AlertsTest {
     }
 
     private void breakCluster(Path volume) throws Exception {
-        try (var cluster = TestCluster.startIn(
-                        volume.resolve("cluster"),
-                        ClusterMode.RAFT,
-                        3,
-                        TestCluster.nodeCommand(),
-                        "max-delayed-messages = 1",
-                        "max-unacknowledged-count = 2");
+        try (var cluster = TestCluster.raft()
+                        .in(volume.resolve("cluster"))
+                        .with("max-delayed-messages", "1")
+                        .with("max-unacknowledged-count", "2")
+                        .start();
                 var prometheus = Prometheus.start(cluster.plan(), directory.resolve("of-cluster"));
                 var clients = new Clients(cluster.namesrv())) {
             awaitQuiet(prometheus);
@@ -179,8 +177,7 @@ final class AlertsTest {
     private BackgroundCommand watch(NodePlan node) throws IOException {
         var configuration = node.configFile().toString();
         return BackgroundCommand.start(
-                directory.resolve("watchdog.log"),
-                TestCluster.nodeCommand().line("server", "--watchdog", "-c", configuration));
+                directory.resolve("watchdog.log"), Programs.node().line("server", "--watchdog", "-c", configuration));
     }
 
     /// The node is killed, then its disk fails. Each time the watchdog starts it again, and the new process tells why
@@ -226,14 +223,12 @@ final class AlertsTest {
     private void misleadNode() throws Exception {
         var certificates = directory.resolve("certificates");
         issue(certificates);
-        try (var cluster = TestCluster.startIn(
-                        directory.resolve("single"),
-                        ClusterMode.SINGLE,
-                        1,
-                        ClockJump.command(TestCluster.nodeCommand(), directory),
-                        "archive = " + directory.resolve("absent").toUri(),
-                        "tls-certificate = " + certificates.resolve("n0.pem"),
-                        "tls-key = " + certificates.resolve("n0-key.pem"));
+        try (var cluster = TestCluster.of(ClusterMode.SINGLE, 1)
+                        .startedBy(ClockJump.command(Programs.node(), directory))
+                        .with("archive", directory.resolve("absent").toUri().toString())
+                        .with("tls-certificate", certificates.resolve("n0.pem").toString())
+                        .with("tls-key", certificates.resolve("n0-key.pem").toString())
+                        .start();
                 var prometheus = Prometheus.start(cluster.plan(), directory.resolve("of-node"))) {
             awaitUp(prometheus, 1);
             awaitFiring(prometheus, "TrijetCertificateExpires", "TrijetArchiveFails");
@@ -249,7 +244,7 @@ final class AlertsTest {
     /// 80 days ago, for 90 days.
     private static void issue(Path certificates) throws Exception {
         var line = new ArrayList<>(List.of("faketime", "-f", "-80d"));
-        line.addAll(TestCluster.nodeCommand()
+        line.addAll(Programs.node()
                 .line("cert", "create", "n0", "--host=localhost", "--days=90", "--directory=" + certificates));
         ShortProcess.require(line.toArray(String[]::new));
     }

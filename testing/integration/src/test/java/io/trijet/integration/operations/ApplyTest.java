@@ -5,35 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.integration.client.MqAdmin;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.tree.SourceTree;
 import io.trijet.tools.cli.ApplyCommand;
-import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.cli.ExportCommand;
 import io.trijet.tools.exit.ExitCode;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `trijet apply` and `trijet export` with a running node.
+@Tag("long")
 final class ApplyTest {
     @TempDir
     private Path directory;
 
     private String namesrv = "";
-
-    /// What the command says, after its exit code.
-    private String run(Object command, String... options) {
-        var said = new StringWriter();
-        int code = CommandLineProgram.parserOf(command)
-                .setOut(new PrintWriter(said, true))
-                .setErr(new PrintWriter(said, true))
-                .execute(options);
-        return code + "\n" + said;
-    }
 
     private String apply(String text, String... options) throws Exception {
         var file = Files.writeString(directory.resolve("cluster.yaml"), text);
@@ -41,7 +31,7 @@ final class ApplyTest {
         line[0] = "--file=" + file;
         line[1] = "--namesrv=" + namesrv;
         System.arraycopy(options, 0, line, 2, options.length);
-        return run(new ApplyCommand(), line);
+        return Programs.runHere(new ApplyCommand(), line);
     }
 
     /// The example of the page.
@@ -57,7 +47,7 @@ final class ApplyTest {
 
     @Test
     void a_cluster_becomes_what_a_file_says_and_tells_it_again() throws Exception {
-        try (var cluster = TestCluster.start(ClusterMode.SINGLE, 1)) {
+        try (var cluster = TestCluster.of(ClusterMode.SINGLE, 1).start()) {
             namesrv = cluster.namesrv();
             assertThat(apply(description(), "--dry-run"))
                     .startsWith(ExitCode.NO + "\n")
@@ -79,7 +69,7 @@ final class ApplyTest {
                     .startsWith(ExitCode.DONE + "\n")
                     .endsWith("\nthe cluster is as the files say\n");
 
-            var exported = run(new ExportCommand(), "--namesrv=" + namesrv);
+            var exported = Programs.runHere(new ExportCommand(), "--namesrv=" + namesrv);
             assertThat(exported)
                     .startsWith(ExitCode.DONE + "\n")
                     .contains("Topic:orders", "roles:\n", "in-bytes: 10MB/s", "retention: 48h")

@@ -4,11 +4,9 @@ package io.trijet.integration.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
-import io.trijet.integration.cluster.RaftCluster;
 import io.trijet.integration.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,23 +17,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.common.TopicConfig;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.protocol.route.BrokerData;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A topic for audits that is kept for a month: the nodes have little of it, and an S3 server the rest.
+@Tag("long")
 final class ArchiveTest {
     private static final int PAYLOAD_BYTES = 10_000;
-    private static final Duration ASK = Duration.ofSeconds(5);
 
     private final String topic = Clients.unique("audit");
     private final List<String> sent = new ArrayList<>();
@@ -47,15 +44,20 @@ final class ArchiveTest {
     @Test
     void consumers_read_on_from_the_archive_while_a_leader_dies_and_the_archive_fails() throws Exception {
         try (S3Server archive = new S3Server();
-                RaftCluster cluster = RaftCluster.start(1, TestCluster.nodeCommand(), settings(archive))) {
-            try (Clients clients = new Clients(namesrv(cluster))) {
+                TestCluster cluster = TestCluster.raft()
+                        .brokerNames(1)
+                        .with(settings(archive))
+                        .start()) {
+            try (Clients clients = new Clients(cluster.namesrv())) {
                 DefaultMQProducer producer = clients.producer();
                 keepForAMonth(clients, producer);
                 sendUntilArchived(producer, archive, 3);
                 awaitGone(cluster);
                 Received received = read(clients);
                 received.await(10);
-                cluster.kill(cluster.leader(cluster.plan().groups().getFirst()).node());
+                cluster.kill(cluster.leader(cluster.plan().groups().getFirst())
+                        .node()
+                        .name());
                 assertAllCame(received);
 
                 // The log stays for those who are away.
@@ -82,19 +84,13 @@ final class ArchiveTest {
         return settings;
     }
 
-    private static String namesrv(RaftCluster cluster) {
-        return cluster.plan().nodes().stream().map(NodePlan::namesrvAddress).collect(Collectors.joining(";"));
-    }
-
     private void keepForAMonth(Clients clients, DefaultMQProducer producer) throws Exception {
         TopicConfig config = new TopicConfig(topic, 1, 1);
         config.setAttributes(Map.of("+reserve.time", "720"));
         for (BrokerData broker :
                 clients.admin().examineBrokerClusterInfo().getBrokerAddrTable().values())
             clients.admin().createAndUpdateTopicConfig(broker.selectBrokerAddr(), config);
-        Awaitility.await("the topic's route")
-                .atMost(TestCluster.PATIENCE)
-                .ignoreExceptions()
+        TestCluster.await("the topic's route")
                 .until(() -> !producer.fetchPublishMessageQueues(topic).isEmpty());
     }
 
@@ -108,17 +104,12 @@ final class ArchiveTest {
                 });
     }
 
-    /// A message that was not acknowledged is sent again: then it may be there twice.
     private void send(DefaultMQProducer producer) throws Exception {
         MessageQueue queue = producer.fetchPublishMessageQueues(topic).getFirst();
         for (int i = 0; i < 10; i++) {
             String number = "message " + sent.size();
             Message message = new Message(topic, body(number));
-            Awaitility.await(number)
-                    .atMost(TestCluster.PATIENCE)
-                    .pollDelay(Duration.ZERO)
-                    .ignoreExceptions()
-                    .until(() -> producer.send(message, queue).getSendStatus() == SendStatus.SEND_OK);
+            assertThat(producer.send(message, queue).getSendStatus()).isEqualTo(SendStatus.SEND_OK);
             sent.add(number);
         }
     }
@@ -133,7 +124,7 @@ final class ArchiveTest {
     }
 
     /// The nodes have the index of what is archived, and not the messages.
-    private static void awaitGone(RaftCluster cluster) {
+    private static void awaitGone(TestCluster cluster) {
         Awaitility.await("disks without archived messages")
                 .atMost(TestCluster.PATIENCE)
                 .pollInterval(Duration.ofSeconds(1))
@@ -155,44 +146,27 @@ final class ArchiveTest {
 
     private Received read(Clients clients) throws Exception {
         Received received = new Received();
-        var consumer = clients.pushConsumer(Clients.unique("auditors"));
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.orderly());
-        consumer.start();
+        clients.consume(Clients.unique("auditors"), topic, received.orderly());
         return received;
     }
 
-    /// In order; some may have come twice.
+    /// Each is stored once, and they come in order. A failover may deliver some again.
     private void assertAllCame(Received received) {
-        Awaitility.await("all messages")
-                .atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThat(received.bodies().stream()
-                                .map(body -> body.substring(0, body.indexOf('\n')))
-                                .distinct()
-                                .toList())
-                        .isEqualTo(sent));
+        received.await(sent.size());
+        assertThat(received.distinct())
+                .extracting(message -> new String(message.getBody(), UTF_8).split("\n", 2)[0])
+                .isEqualTo(sent);
     }
 
-    private void sendUntilWarned(DefaultMQProducer producer, RaftCluster cluster) throws Exception {
-        try (NodeApiClient http = new NodeApiClient()) {
-            Awaitility.await("a warning")
-                    .atMost(TestCluster.PATIENCE)
-                    .pollInterval(Duration.ofMillis(100))
-                    .ignoreExceptions()
-                    .until(() -> {
-                        send(producer);
-                        for (NodePlan node : cluster.plan().nodes())
-                            if (cluster.process(node).isAlive()
-                                    && http.get(node, "/health/ready", ASK)
-                                            .toString()
-                                            .contains("the archive s3://audits/test/ has failed")) return true;
-                        return false;
-                    });
-        }
+    private void sendUntilWarned(DefaultMQProducer producer, TestCluster cluster) {
+        Awaitility.await("a warning").atMost(TestCluster.PATIENCE).until(() -> {
+            send(producer);
+            var leader = cluster.leader(cluster.plan().firstGroup()).node().name();
+            return cluster.get(leader, "/health/ready").toString().contains("the archive s3://audits/test/ has failed");
+        });
     }
 
-    private static void assertNoSecretIsLogged(RaftCluster cluster) throws IOException {
+    private static void assertNoSecretIsLogged(TestCluster cluster) throws IOException {
         for (NodePlan node : cluster.plan().nodes())
             assertThat(node.lastLogLines(1 << 20)).isNotEmpty().noneMatch(line -> line.contains(S3Server.SECRET));
     }

@@ -3,15 +3,16 @@ package io.trijet.integration.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.harness.cluster.ClusterDirectory;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.ShortProcess;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// `trijet backup` and `trijet restore`, as operators call them.
 public final class BackupCommands {
@@ -19,14 +20,12 @@ public final class BackupCommands {
 
     /// Returns what the command said.
     public static String backUp(ClusterPlan plan, Path backup) throws IOException, InterruptedException {
-        var urls = plan.nodes().stream()
-                .map(node -> "http://" + node.httpAddress())
-                .collect(Collectors.joining(","));
+        var urls = plan.nodeUrls();
         return run("backup", backup.toString(), "--url", urls);
     }
 
     /// Into the empty data directories of all nodes. They are to be started then.
-    public static void restore(ClusterPlan plan, Path backup) throws IOException, InterruptedException {
+    private static void restore(ClusterPlan plan, Path backup) throws IOException, InterruptedException {
         var arguments = new ArrayList<>(List.of("restore", backup.toString()));
         for (var node : plan.nodes()) {
             // A restored cluster gets an id of its own.
@@ -39,18 +38,17 @@ public final class BackupCommands {
     }
 
     /// All nodes lose their disks, get the backup, and are ready again.
-    static void startAnew(TestCluster cluster, Path backup) throws Exception {
+    public static void startAnew(TestCluster cluster, Path backup) throws Exception {
         for (var node : cluster.plan().nodes()) {
             cluster.kill(node.name());
-            cluster.loseDisk(node.name());
+            ClusterDirectory.deleteTree(node.data());
         }
         restore(cluster.plan(), backup);
-        for (var node : cluster.plan().nodes()) cluster.launch(node.name());
-        for (var node : cluster.plan().nodes()) cluster.awaitReady(node.name());
+        cluster.bringBack();
     }
 
     private static String run(String... arguments) throws IOException, InterruptedException {
-        var process = ShortProcess.run(TestCluster.nodeCommand().line(arguments), TestCluster.PATIENCE);
+        var process = ShortProcess.run(Programs.node().line(arguments), TestCluster.PATIENCE);
         assertThat(process.isDone()).as(process.said()).isTrue();
         return process.said();
     }

@@ -4,7 +4,6 @@ package io.trijet.integration.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.MqAdmin;
 import io.trijet.integration.client.Received;
@@ -16,21 +15,21 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.common.TopicConfig;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.protocol.route.BrokerData;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `trijet backup` of a cluster under way, and `trijet restore` once all of its nodes are lost. The topic is kept
 /// longer than the log, which no longer has its first messages.
+@Tag("long")
 final class BackupTest {
     private static final int COUNT = 60;
 
@@ -44,32 +43,35 @@ final class BackupTest {
 
     @Test
     void a_cluster_that_lost_all_nodes_comes_back_with_messages_topics_groups_and_offsets() throws Exception {
-        try (TestCluster cluster = TestCluster.startIn(
-                directory.resolve("cluster"),
-                ClusterMode.RAFT,
-                3,
-                TestCluster.nodeCommand(),
-                "segment-size = 1MiB",
-                "retention-size = 1MiB")) {
-            cluster.awaitFirstSend();
+        try (TestCluster cluster = TestCluster.raft()
+                .with("segment-size", "1MiB")
+                .with("retention-size", "1MiB")
+                .start()) {
+            long read;
+            long stored;
             try (Clients clients = new Clients(cluster.namesrv())) {
                 keepForAMonth(clients);
                 DefaultMQProducer producer = clients.producer();
                 send(producer);
-                clients.endWithoutLag(read(clients, group, COUNT), topic);
+                read = stored(clients);
+                var first = new Received();
+                var consumer = clients.consume(group, topic, first.concurrently());
+                first.await((int) read);
+                clients.endWithoutLag(consumer, topic);
                 moveLogsOn(clients, producer);
                 assertFirstIsFound(cluster);
                 assertThat(backUp(cluster)).contains("is whole");
-                cluster.kill("n0");
+                cluster.killLeader("broker-a");
                 send(producer);
                 assertThat(backUp(cluster)).contains("is whole");
-                awaitLag(clients, COUNT);
+                stored = stored(clients);
+                awaitLag(clients, stored - read);
             }
             BackupCommands.startAnew(cluster, directory.resolve("backup"));
             try (Clients clients = new Clients(cluster.namesrv())) {
-                awaitLag(clients, COUNT);
-                Received received = new Received();
-                read(clients, Clients.unique("others"), received).shutdown();
+                awaitLag(clients, stored - read);
+                var received = clients.read(topic);
+                received.await((int) stored);
                 assertThat(received.messages().stream()
                                 .collect(Collectors.toMap(
                                         message -> place(
@@ -78,7 +80,8 @@ final class BackupTest {
                                                 message.getQueueOffset()),
                                         message -> new String(message.getBody(), UTF_8),
                                         (first, _) -> first)))
-                        .isEqualTo(bodies);
+                        .containsAllEntriesOf(bodies)
+                        .hasSize((int) stored);
                 assertFirstIsFound(cluster);
                 send(clients.producer());
             }
@@ -138,29 +141,24 @@ final class BackupTest {
                 });
     }
 
-    private DefaultMQPushConsumer read(Clients clients, String reader, int count) throws Exception {
-        Received received = new Received();
-        DefaultMQPushConsumer consumer = read(clients, reader, received);
-        received.await(count);
-        return consumer;
-    }
-
-    private DefaultMQPushConsumer read(Clients clients, String reader, Received received) throws Exception {
-        DefaultMQPushConsumer consumer = clients.pushConsumer(reader);
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.concurrently());
-        consumer.start();
-        received.await(bodies.size());
-        return consumer;
+    /// How many messages the topic has: a send that was not acknowledged may be among them.
+    private long stored(Clients clients) throws Exception {
+        var admin = clients.admin();
+        var queues = TestCluster.await("the queues of all broker names")
+                .until(
+                        () -> admin.examineTopicStats(topic).getOffsetTable(),
+                        table -> table.keySet().stream()
+                                        .map(MessageQueue::getBrokerName)
+                                        .distinct()
+                                        .count()
+                                == 3);
+        return queues.values().stream().mapToLong(queue -> queue.getMaxOffset()).sum();
     }
 
     /// Waits until the cluster says that the group has not read so many messages of the topic. A broker name that
     /// has no leader at the moment is missing in what the client adds up.
     private void awaitLag(Clients clients, long messages) {
-        Awaitility.await("the lag of the group")
-                .atMost(TestCluster.PATIENCE)
-                .ignoreExceptions()
+        TestCluster.await("the lag of the group")
                 .untilAsserted(() -> assertThat(clients.admin()
                                 .examineConsumeStats(group, topic)
                                 .computeTotalDiff())

@@ -1,19 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.operations;
 
-import static io.trijet.integration.cluster.NodeCommands.at;
-import static io.trijet.integration.cluster.NodeCommands.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.harness.cluster.ClusterMode;
-import io.trijet.harness.cluster.ClusterPlan;
-import io.trijet.harness.cluster.ClusterShape;
-import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
-import io.trijet.protocol.Permission;
-import io.trijet.tools.cli.Connections;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +20,7 @@ final class GrownBackupTest {
     private static final String TOPIC = "growing";
     private static final List<String> NAMES =
             List.of("broker-a", "broker-b", "broker-c", "broker-d", "broker-e", "broker-f");
-    private static final ClusterShape SHAPE = ClusterShape.of(ClusterMode.RAFT, ClusterPlan.Flush.SYNC);
+
     /// Until the names come, until producers may know them, and until these ask for routes.
     private static final Duration USED_WITHIN = Duration.ofMinutes(4);
 
@@ -39,11 +30,12 @@ final class GrownBackupTest {
     @Test
     void five_nodes_with_six_broker_names_are_restored_on_three() throws Exception {
         var traffic = growAndBackUp();
-        var shape = new ClusterShape(SHAPE.mode(), 3, NAMES.size(), SHAPE.flush());
-        try (var restored = TestCluster.startGrowing(Files.createTempDirectory("trijet-restored"), shape)) {
+
+        try (var restored =
+                TestCluster.raft().brokerNames(NAMES.size()).growing().patient().start()) {
             BackupCommands.startAnew(restored, backup);
-            restored.awaitConverged("n0", "n1", "n2");
-            restored.requireSound(TOPIC, traffic, "n0", "n1", "n2");
+
+            restored.requireSound(TOPIC, traffic.acknowledged(), "n0", "n1", "n2");
             try (var again = send(restored)) {
                 awaitSendsToAll(again);
             }
@@ -51,15 +43,13 @@ final class GrownBackupTest {
     }
 
     private SendingApplication growAndBackUp() throws Exception {
-        var directory = Files.createTempDirectory("trijet-growing");
-        try (var cluster = TestCluster.startGrowing(directory, SHAPE)) {
-            TestCluster.writeArgumentFiles(directory);
-            cluster.awaitFirstSend();
-            Connections.admin(cluster.namesrv()).createTopic(TOPIC, 4, Permission.READ_WRITE);
+        try (var cluster = TestCluster.raft().growing().start()) {
+
+            cluster.createTopic(TOPIC, 4);
             try (var traffic = send(cluster)) {
                 assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is whole");
                 for (var name : cluster.add(2)) cluster.launch(name);
-                assertThat(node(cluster, "add", at(cluster, "n3"), at(cluster, "n4")))
+                assertThat(cluster.trijet("node", "add", cluster.at("n3"), cluster.at("n4")))
                         .startsWith("0 ");
                 awaitSendsToAll(traffic);
                 traffic.stop();
@@ -72,7 +62,7 @@ final class GrownBackupTest {
 
     private static SendingApplication send(TestCluster cluster) throws Exception {
         var pace = new SendingApplication.Pace(1, Duration.ofMillis(50), OptionalInt.empty());
-        return SendingApplication.start(cluster.namesrv(), TOPIC, SentMessageId.newRun(), pace);
+        return cluster.send(TOPIC, pace);
     }
 
     private static void awaitSendsToAll(SendingApplication traffic) {

@@ -20,7 +20,6 @@ import io.trijet.tools.wire.ClusterAdmin;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +27,6 @@ import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
@@ -37,10 +35,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// `trijet mirror` between two running clusters, in both directions.
+@Tag("long")
 final class MirrorTest {
     private static final int FIRST = 300;
 
@@ -55,7 +54,7 @@ final class MirrorTest {
 
     @BeforeAll
     static void start() throws Exception {
-        elsewhere = TestCluster.start(ClusterMode.SINGLE, 1);
+        elsewhere = TestCluster.of(ClusterMode.SINGLE, 1).start();
     }
 
     @AfterAll
@@ -90,9 +89,7 @@ final class MirrorTest {
         var source = new ClusterAdmin(Connections.parseNameServers(SharedCluster.namesrv()));
         source.createTopic(topic, 1, Permission.READ_WRITE);
         source.createGroup(GroupConfig.named(group));
-        Awaitility.await("the topic's route")
-                .atMost(TestCluster.PATIENCE)
-                .ignoreExceptions()
+        TestCluster.await("the topic's route")
                 .until(() -> source.route(topic).queues().size() == 3);
         return source;
     }
@@ -118,11 +115,7 @@ final class MirrorTest {
 
     private List<MessageExt> consume(Clients clients, String group, int count) throws Exception {
         Received received = new Received();
-        var consumer = clients.pushConsumer(group);
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.orderly());
-        consumer.start();
+        var consumer = clients.consume(group, topic, received.orderly());
         received.await(count);
         clients.endWithoutLag(consumer, topic);
         return received.messages();
@@ -224,11 +217,12 @@ final class MirrorTest {
     }
 
     @Test
-    void a_last_run_fails_if_the_destination_does_not_take_a_groups_progress(@TempDir Path directory) throws Exception {
+    void a_last_run_fails_if_the_destination_does_not_take_a_groups_progress() throws Exception {
         send(here, "a", 8);
         consume(here, group, 8);
-        try (var full = TestCluster.startIn(
-                directory, ClusterMode.SINGLE, 1, TestCluster.nodeCommand(), "max-consumer-offsets = 1")) {
+        try (var full = TestCluster.of(ClusterMode.SINGLE, 1)
+                .with("max-consumer-offsets", "1")
+                .start()) {
             assertThat(exitCodeOfMirror(SharedCluster.namesrv(), full.namesrv()))
                     .isEqualTo(ExitCode.TRY_AGAIN);
             assertThat(told.toString())
@@ -238,7 +232,7 @@ final class MirrorTest {
 
     @Test
     void another_destination_gets_everything_although_the_mirror_has_the_same_name() throws Exception {
-        try (TestCluster first = TestCluster.start(ClusterMode.SINGLE, 1)) {
+        try (TestCluster first = TestCluster.of(ClusterMode.SINGLE, 1).start()) {
             send(here, "a", 40);
             mirror(SharedCluster.namesrv(), first.namesrv());
         }

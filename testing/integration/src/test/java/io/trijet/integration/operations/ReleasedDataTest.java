@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.operations;
 
-import static io.trijet.integration.cluster.NodeCommands.at;
-import static io.trijet.integration.cluster.NodeCommands.node;
-import static io.trijet.integration.cluster.NodeCommands.trijet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.cluster.ClusterMode;
@@ -15,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,30 +20,43 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The data directories of released versions, as `StoredSet` filled them: `src/test/released/MODE-VERSION.tar.gz`, with
 /// what it read there in `expected.tsv`.
 final class ReleasedDataTest {
+    @Test
+    void data_of_a_released_version_opens_whole() throws Exception {
+        requireWhole(ClusterMode.RAFT, 3, "raft-0.1.0");
+    }
+
     @ParameterizedTest
-    @CsvSource({"SINGLE,1,single-0.1.0", "SYNC,2,sync-0.1.0", "RAFT,3,raft-0.1.0"})
-    void data_of_a_released_version_opens_whole(ClusterMode mode, int nodes, String name) throws Exception {
+    @CsvSource({"SINGLE,1,single-0.1.0", "SYNC,2,sync-0.1.0"})
+    @Tag("long")
+    void so_does_that_of_the_other_modes(ClusterMode mode, int nodes, String name) throws Exception {
+        requireWhole(mode, nodes, name);
+    }
+
+    private static void requireWhole(ClusterMode mode, int nodes, String name) throws Exception {
         Path directory = Files.createTempDirectory("trijet-test");
         var lines = unpack(name, directory);
-        try (TestCluster cluster = TestCluster.startIn(directory, mode, nodes);
+        try (TestCluster cluster =
+                        TestCluster.of(mode, nodes).in(directory).patient().start();
                 Clients clients = new Clients(cluster.namesrv())) {
             assertThat(StoredSet.read(clients)).isEqualTo(lines);
         }
     }
 
     @Test
+    @Tag("long")
     void a_cluster_of_a_released_version_is_upgraded_and_moves_to_other_nodes() throws Exception {
         Path directory = Files.createTempDirectory("trijet-test");
         var lines = unpack("raft-0.1.0", directory);
-        try (TestCluster cluster = TestCluster.startIn(directory, ClusterMode.RAFT, 3)) {
-            TestCluster.writeArgumentFiles(directory);
+        try (TestCluster cluster = TestCluster.raft().in(directory).start()) {
+
             cluster.add(2);
-            String[] add = {"add", at(cluster, "n3"), at(cluster, "n4")};
-            assertThat(node(cluster, add)).contains("trijet upgrade --finish");
-            assertThat(trijet(cluster, "upgrade", "--finish")).startsWith("0 ");
+            String[] add = {"node", "add", cluster.at("n3"), cluster.at("n4")};
+            assertThat(cluster.trijet(add)).contains("trijet upgrade --finish");
+            assertThat(cluster.trijet("upgrade", "--finish")).startsWith("0 ");
             for (String name : List.of("n3", "n4")) cluster.launch(name);
-            assertThat(node(cluster, add)).startsWith("0 ");
-            assertThat(node(cluster, "remove", "n0", "n1", "--linger", "0")).startsWith("0 ");
+            assertThat(cluster.trijet(add)).startsWith("0 ");
+            assertThat(cluster.trijet("node", "remove", "n0", "n1", "--linger", "0"))
+                    .startsWith("0 ");
             for (String name : List.of("n0", "n1")) cluster.kill(name);
             try (Clients clients = new Clients(cluster.node("n3").namesrvAddress())) {
                 assertThat(StoredSet.read(clients)).isEqualTo(lines);

@@ -3,6 +3,7 @@ package io.trijet.integration.operations;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -35,7 +36,9 @@ final class S3Server implements AutoCloseable {
                 .awsAuthentication(AuthenticationType.AWS_V4, KEY, SECRET)
                 .build();
         begun.start();
-        Awaitility.await("the S3 server").until(() -> begun.getState().equals("STARTED"));
+        Awaitility.await("the S3 server")
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> begun.getState().equals("STARTED"));
         endpoint = URI.create("http://127.0.0.1:" + begun.getPort());
         server = begun;
     }

@@ -48,9 +48,7 @@ final class StoredSet {
     static void main(String[] arguments) throws Exception {
         try (Clients clients = new Clients(arguments[0])) {
             DefaultMQProducer first = clients.producer();
-            Awaitility.await("the first send")
-                    .atMost(TestCluster.PATIENCE)
-                    .ignoreExceptions()
+            TestCluster.await("the first send")
                     .until(() -> first.send(new Message("first", new byte[1])).getSendStatus() == SendStatus.SEND_OK);
             write(clients);
             Files.write(Path.of(arguments[1]), read(clients));

@@ -7,44 +7,56 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.environment.Address;
 import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.Received;
-import io.trijet.integration.cluster.RaftCluster;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.operations.BackupCommands;
+import io.trijet.integration.traffic.Sends;
 import io.trijet.runtime.certificate.Issuer;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.rocketmq.acl.common.AclClientRPCHook;
 import org.apache.rocketmq.acl.common.SessionCredentials;
-import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
-import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.RPCHook;
+import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two teams on a cluster that speaks TLS only, also between its members, and serves only users.
+@Tag("long")
 final class SecuredClusterTest {
+    private static final SendingApplication.Pace PACE =
+            new SendingApplication.Pace(1, Duration.ofMillis(5), OptionalInt.empty());
+    private static final Pattern PLAIN_REFUSED = Pattern.compile("(?m)^trijet_server_client_plain_refused_total (.*)$");
     private static final List<String> HOSTS = List.of("localhost", "127.0.0.1");
 
     @TempDir
@@ -77,20 +89,18 @@ final class SecuredClusterTest {
 
     @Test
     void nothing_else_fails_while_a_leader_dies_a_certificate_is_replaced_and_a_user_revoked() throws Exception {
-        try (var cluster = RaftCluster.start(3, TestCluster.nodeCommand(), settings);
-                var admins = Clients.secured(cluster.plan().namesrvAddresses(), as("admin"));
-                var ones = Clients.secured(cluster.plan().namesrvAddresses(), as("one"));
-                var twos = Clients.secured(cluster.plan().namesrvAddresses(), as("two"))) {
-            // Each group with a leader of its own: what clients know at first lasts 30 s.
-            cluster.bringBack();
+        try (var cluster = TestCluster.raft().with(settings).start();
+                var admins = Clients.secured(cluster.namesrv(), as("admin"));
+                var ones = Clients.secured(cluster.namesrv(), as("one"));
+                var twos = Clients.secured(cluster.namesrv(), as("two"))) {
             var admin = admins.admin();
             var broker = cluster.plan().nodes().getFirst().brokerAddress();
             for (var team : List.of("one", "two")) allow(admin, broker, team);
             var producerOfTwo = twos.producer();
             awaitTopic(ones.producer(), "one-orders");
             awaitTopic(producerOfTwo, "two-orders");
-            try (var one = new SteadySender(ones.producer(), "one-orders");
-                    var two = new SteadySender(twos.producer(), "two-orders")) {
+            try (var one = ones.send("one-orders", PACE);
+                    var two = twos.send("two-orders", PACE)) {
                 assertThatThrownBy(() -> producerOfTwo.send(new Message("one-orders", new byte[1])))
                         .hasStackTraceContaining("one-orders");
                 var foreign = ones.producer()
@@ -100,45 +110,44 @@ final class SecuredClusterTest {
                 assertThatThrownBy(() -> twos.admin().viewMessage("two-orders", foreign))
                         .as("another team's message under a topic of one's own")
                         .isInstanceOf(MQClientException.class);
-                requireMqadmin(cluster.plan().namesrvAddresses());
+                requireMqadmin(cluster.namesrv());
                 killLeaderAndReplaceCertificate(cluster);
-                assertThat(two.failures()).isEmpty();
+                Sends.awaitMore(two);
+                Sends.requireNoneFailed(two, 0);
 
                 cluster.bringBack();
                 var queues = producerOfTwo.fetchPublishMessageQueues("two-orders");
                 admin.deleteUser(broker, "two");
                 requireRefused(producerOfTwo, queues);
                 one.stop();
-                assertThat(one.failures()).isEmpty();
+                Sends.requireNoneFailed(one, 0);
                 requireAll(ones, "one-orders", one);
             }
-            requireRefusedInPlainText(cluster.plan().namesrvAddresses());
+            requireRefusedInPlainText(cluster);
         }
     }
 
     @Test
     void users_permissions_and_messages_come_back_from_a_backup_once_all_nodes_are_lost() throws Exception {
         var backup = directory.resolve("backup");
-        try (var cluster = RaftCluster.start(1, TestCluster.nodeCommand(), settings)) {
-            try (var admins = Clients.secured(cluster.plan().namesrvAddresses(), as("admin"));
-                    var ones = Clients.secured(cluster.plan().namesrvAddresses(), as("one"))) {
+        try (var cluster = TestCluster.raft().brokerNames(1).with(settings).start()) {
+            try (var admins = Clients.secured(cluster.namesrv(), as("admin"));
+                    var ones = Clients.secured(cluster.namesrv(), as("one"))) {
                 allow(admins.admin(), cluster.plan().nodes().getFirst().brokerAddress(), "one");
                 awaitTopic(ones.producer(), "one-orders");
             }
             assertThat(BackupCommands.backUp(cluster.plan(), backup)).contains("is whole");
-            for (var node : cluster.plan().nodes()) cluster.kill(node);
-            for (var node : cluster.plan().nodes()) cluster.loseDisk(node);
-            BackupCommands.restore(cluster.plan(), backup);
-            cluster.bringBack();
-            try (var ones = Clients.secured(cluster.plan().namesrvAddresses(), as("one"))) {
+            BackupCommands.startAnew(cluster, backup);
+
+            try (var ones = Clients.secured(cluster.namesrv(), as("one"))) {
                 var received = new Received();
-                read(ones, "one-orders", "first", received);
+                ones.consume("one-group", "one-orders", received.concurrently());
                 assertThat(received.await(1)).isNotEmpty();
                 var producer = ones.producer();
                 assertThatThrownBy(() -> producer.send(new Message("two-orders", new byte[1])))
                         .hasStackTraceContaining("two-orders");
             }
-            requireRefusedInPlainText(cluster.plan().namesrvAddresses());
+            requireRefusedInPlainText(cluster);
         }
     }
 
@@ -154,15 +163,13 @@ final class SecuredClusterTest {
     }
 
     private static void awaitTopic(DefaultMQProducer producer, String topic) {
-        Awaitility.await("the first send")
-                .atMost(TestCluster.PATIENCE)
-                .ignoreExceptions()
+        TestCluster.await("the first send")
                 .until(() -> producer.send(new Message(topic, "first", new byte[1])) != null);
     }
 
-    private void killLeaderAndReplaceCertificate(RaftCluster cluster) throws Exception {
+    private void killLeaderAndReplaceCertificate(TestCluster cluster) throws Exception {
         var before = cluster.leader(cluster.plan().firstGroup());
-        cluster.kill(before.node());
+        cluster.kill(before.node().name());
         var next = cluster.awaitLeaderAfter(cluster.plan().firstGroup(), before).node();
         var old = serial(next);
         issuer.issue("node", HOSTS, 30);
@@ -179,28 +186,41 @@ final class SecuredClusterTest {
                     .hasStackTraceContaining("User:two is not found");
     }
 
-    private static void requireAll(Clients clients, String topic, SteadySender sent) throws Exception {
+    private static void requireAll(Clients clients, String topic, SendingApplication sent) throws Exception {
         var received = new Received();
-        read(clients, topic, SteadySender.TAG, received);
-        assertThat(received.await(sent.acknowledged().size()).stream()
+        clients.consume("one-group", topic, received.concurrently());
+        var keys = sent.acknowledged().stream().map(one -> one.id().toString()).toList();
+        TestCluster.await("every acknowledged message")
+                .until(() -> received.messages().stream()
                         .map(MessageExt::getKeys)
-                        .collect(Collectors.toSet()))
-                .containsAll(sent.acknowledged());
+                        .collect(Collectors.toSet())
+                        .containsAll(keys));
     }
 
-    private static void read(Clients clients, String topic, String tag, Received received) throws Exception {
-        DefaultMQPushConsumer consumer = clients.pushConsumer("one-group");
-        consumer.setConsumeFromWhere(ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
-        consumer.subscribe(topic, tag);
-        consumer.registerMessageListener(received.concurrently());
-        consumer.start();
-    }
-
-    private static void requireRefusedInPlainText(String namesrv) throws Exception {
-        try (var plain = new Clients(namesrv)) {
+    /// The user may send there with TLS. Without it the node closes the connection, and counts that as the reason.
+    private static void requireRefusedInPlainText(TestCluster cluster) throws Exception {
+        var node = cluster.node("n0");
+        double before = plainRefused(node);
+        try (var plain = Clients.of(node.namesrvAddress(), as("one"))) {
             var producer = plain.producer();
             assertThatThrownBy(() -> producer.send(new Message("one-orders", new byte[1])))
-                    .isInstanceOf(Exception.class);
+                    .hasRootCauseInstanceOf(RemotingException.class);
+        }
+        assertThat(plainRefused(node)).isGreaterThan(before);
+    }
+
+    private static double plainRefused(NodePlan node) throws Exception {
+        try (var client = HttpClient.newHttpClient()) {
+            var request = HttpRequest.newBuilder(URI.create("http://" + node.httpAddress() + "/metrics"))
+                    .build();
+            var page =
+                    client.send(request, HttpResponse.BodyHandlers.ofString()).body();
+            return Double.parseDouble(PLAIN_REFUSED
+                    .matcher(page)
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group(1));
         }
     }
 

@@ -4,6 +4,7 @@ package io.trijet.integration.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.cluster.PortPlan;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,22 +15,18 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `trijet up` and `trijet bench` with `--users --tls`: what a person types, in processes of their own.
+@Tag("long")
 final class SecuredLabTest {
     @TempDir
     private Path directory;
 
-    @BeforeEach
-    void writeArgumentFiles() throws IOException {
-        TestCluster.writeArgumentFiles(directory);
-    }
-
     private static ProcessBuilder program(String module, String... arguments) throws IOException {
-        return new ProcessBuilder(TestCluster.program(module, arguments)).redirectErrorStream(true);
+        return new ProcessBuilder(Programs.line(module, arguments)).redirectErrorStream(true);
     }
 
     private static String run(ProcessBuilder program) throws IOException, InterruptedException {

@@ -3,15 +3,15 @@ package io.trijet.integration.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.harness.evidence.SentMessage;
+import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.GrpcClients;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.ClientException;
@@ -33,7 +33,7 @@ final class GrpcFlow implements AutoCloseable {
     private static final int MOST_AT_ONCE = 32;
     private static final Duration INVISIBLE = Duration.ofSeconds(30);
     private static final Duration AGAIN_AFTER = Duration.ofSeconds(2);
-    /// No failed message, and none that a dying node gave out, may take longer to come again.
+    /// For a failed message, and one that a dying node gave out, to come again.
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /// Number of messages that were sent and consumed.
@@ -44,8 +44,8 @@ final class GrpcFlow implements AutoCloseable {
     private final String topic;
     private final String group = Clients.unique("cg");
     private final Ledger ledger;
-    private final AtomicInteger sent = new AtomicInteger();
-    private final ScheduledExecutorService sender = Executors.newSingleThreadScheduledExecutor();
+    private final String run = SentMessageId.newRun();
+    private final SendingApplication sending;
     private final ExecutorService receiver = Executors.newSingleThreadExecutor();
     private volatile boolean isClosed;
 
@@ -54,6 +54,7 @@ final class GrpcFlow implements AutoCloseable {
         this.isPush = isPush;
         topic = Clients.unique(kind.name());
         ledger = new Ledger(kind);
+        sending = new SendingApplication(Duration.ofMillis(isOrdered() ? ORDERED_PAUSE_MILLIS : PAUSE_MILLIS));
     }
 
     String topic() {
@@ -78,25 +79,27 @@ final class GrpcFlow implements AutoCloseable {
         }
         var producer =
                 clients.producer(topic, message -> MessageKind.resolution(Integer.parseInt(GrpcClients.body(message))));
-        var _ = sender.scheduleWithFixedDelay(
-                () -> send(producer), 0, isOrdered() ? ORDERED_PAUSE_MILLIS : PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        sending.launch(topic, number -> send(producer, number));
     }
 
     /// The client itself repeats what a dying node did not answer, but no transactions: the application sends such a
     /// message again.
-    private void send(Producer producer) {
-        int number = sent.get();
-        boolean isSent = false;
-        while (!isSent) {
+    private SentMessage send(Producer producer, int number) {
+        var id = new SentMessageId(run, 0, number);
+        long began = System.nanoTime();
+        while (true) {
             try {
                 kind.send(producer, topic, number);
-                isSent = true;
+                return SentMessage.unplaced(id, began, "");
             } catch (ClientException | RuntimeException e) {
-                isSent = kind != MessageKind.TRANSACTIONAL || !isCutOff(e);
-                if (isSent) ledger.fault("sending " + number + ": " + e);
+                if (isClosed || kind != MessageKind.TRANSACTIONAL || !isCutOff(e))
+                    return SentMessage.unplaced(id, began, e.toString());
             }
         }
-        sent.incrementAndGet();
+    }
+
+    private int sent() {
+        return sending.sent().size();
     }
 
     /// A simple consumer repeats nothing: the application asks again.
@@ -132,21 +135,18 @@ final class GrpcFlow implements AutoCloseable {
     }
 
     Progress progress() {
-        return new Progress(sent.get(), ledger.consumedCount());
+        return new Progress(sent(), ledger.consumedCount());
     }
 
     /// Until so many more were sent and consumed.
     void awaitMoreThan(Progress before, int count) {
         Awaitility.await("more " + this)
                 .atMost(PATIENCE)
-                .until(() -> sent.get() >= before.sent + count && ledger.consumedCount() >= before.consumed + count);
+                .until(() -> sent() >= before.sent + count && ledger.consumedCount() >= before.consumed + count);
     }
 
     void stopSending() throws InterruptedException {
-        sender.shutdown();
-        assertThat(sender.awaitTermination(PATIENCE.toMillis(), TimeUnit.MILLISECONDS))
-                .as("the producer of %s has ended", this)
-                .isTrue();
+        sending.stop();
     }
 
     /// Each message was consumed, or is among the dead letters if the consumer always failed, and nothing else
@@ -154,7 +154,7 @@ final class GrpcFlow implements AutoCloseable {
     void requireUndisturbed(GrpcClients clients) throws ClientException {
         var reader = clients.simpleConsumer(Clients.unique("dead"), "%DLQ%" + group, FilterExpression.SUB_ALL);
         var missing =
-                IntStream.range(0, sent.get()).filter(kind::isDelivered).boxed().collect(Collectors.toSet());
+                IntStream.range(0, sent()).filter(kind::isDelivered).boxed().collect(Collectors.toSet());
         try {
             Awaitility.await().atMost(PATIENCE).until(() -> {
                 for (var message : reader.receive(MOST_AT_ONCE, INVISIBLE)) {
@@ -169,13 +169,14 @@ final class GrpcFlow implements AutoCloseable {
         } catch (ConditionTimeoutException e) {
             ledger.fault("neither consumed nor among the dead letters: " + missing);
         }
-        ledger.requireNoFault(PATIENCE);
+        assertThat(sending.failed()).as("failed sends of %s", this).isEmpty();
+        ledger.requireNoFault();
     }
 
     @Override
     public void close() {
         isClosed = true;
-        sender.shutdownNow();
+        sending.close();
         receiver.shutdownNow();
     }
 

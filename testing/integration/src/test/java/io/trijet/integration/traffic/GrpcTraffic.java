@@ -2,13 +2,17 @@
 package io.trijet.integration.traffic;
 
 import io.trijet.integration.client.GrpcClients;
-import io.trijet.integration.cluster.RaftCluster;
+import io.trijet.integration.cluster.TestCluster;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.tools.cli.Connections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 
-/// An application with clients of version 5 that have their default settings. It sends messages of every kind, and its
+/// An application with clients of version 5 that have their default settings, but for a patient
+/// time-out. It sends messages of every kind, and its
 /// consumers fail at some of them once, and at a few always.
 public final class GrpcTraffic implements AutoCloseable {
     private static final int MORE = 50;
@@ -30,11 +34,16 @@ public final class GrpcTraffic implements AutoCloseable {
     }
 
     /// Makes its topics and groups first.
-    public static GrpcTraffic start(RaftCluster cluster) throws Exception {
-        var traffic = new GrpcTraffic(GrpcClients.withDefaults(cluster.plan().grpcEndpoints()));
+    public static GrpcTraffic start(TestCluster cluster) throws Exception {
+        var traffic = new GrpcTraffic(new GrpcClients(cluster.plan().grpcEndpoints(), true));
         for (var flow : traffic.flows) {
             cluster.createTopic(flow.topic(), QUEUES);
-            cluster.createGroup(flow.group(), MOST_RETRIES, flow.isOrdered());
+            var settings = JsonObject.builder()
+                    .put("retryMaxTimes", MOST_RETRIES)
+                    .put("consumeMessageOrderly", flow.isOrdered())
+                    .build();
+            Connections.admin(cluster.namesrv())
+                    .createGroup(GroupConfig.named(flow.group()).with(settings));
         }
         for (var flow : traffic.flows) flow.start(traffic.clients);
         return traffic;

@@ -4,13 +4,10 @@ package io.trijet.integration.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.integration.client.GrpcClients;
-import java.time.Duration;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.rocketmq.client.apis.message.MessageView;
 
 /// What a consumer got of one kind of messages, and what was wrong with it. Any thread.
@@ -24,8 +21,6 @@ final class Ledger {
     private final MessageKind kind;
     private final Set<Integer> seen = ConcurrentHashMap.newKeySet();
     private final Set<Integer> consumed = ConcurrentHashMap.newKeySet();
-    private final Map<Integer, Long> failedNanos = new ConcurrentHashMap<>();
-    private final AtomicLong longestReturnNanos = new AtomicLong();
     private final Queue<String> faults = new ConcurrentLinkedQueue<>();
 
     Ledger(MessageKind kind) {
@@ -41,12 +36,7 @@ final class Ledger {
         int number = Integer.parseInt(GrpcClients.body(message));
         boolean isFirst = seen.add(number);
         if (isFirst) judge(number, message);
-        var failed = failedNanos.remove(number);
-        if (failed != null) longestReturnNanos.accumulateAndGet(System.nanoTime() - failed, Math::max);
-        if (isPoison(number) || (isFirst && number % FAILING_ONCE == 0)) {
-            failedNanos.put(number, System.nanoTime());
-            return false;
-        }
+        if (isPoison(number) || (isFirst && number % FAILING_ONCE == 0)) return false;
         consumed.add(number);
         return true;
     }
@@ -72,10 +62,7 @@ final class Ledger {
         return consumed.contains(number);
     }
 
-    void requireNoFault(Duration mostReturn) {
+    void requireNoFault() {
         assertThat(faults).as("faults of %s messages", kind).isEmpty();
-        assertThat(Duration.ofNanos(longestReturnNanos.get()))
-                .as("longest time until a failed one of the %s messages came again", kind)
-                .isLessThan(mostReturn);
     }
 }

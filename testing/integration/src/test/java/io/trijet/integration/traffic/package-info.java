@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/// An application with clients of version 5 that sends and consumes messages of all kinds while a test breaks nodes.
+/// Applications that send and consume while a test breaks nodes: `Application` with remoting clients, `GrpcTraffic`
+/// with
+/// those of version 5. Both send through `SendingApplication`; `Sends` waits for one and judges its failures.
 @NullMarked
 package io.trijet.integration.traffic;
 

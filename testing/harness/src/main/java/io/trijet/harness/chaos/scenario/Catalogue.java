@@ -2,6 +2,7 @@
 package io.trijet.harness.chaos.scenario;
 
 import io.trijet.harness.cluster.ClusterMode;
+import io.trijet.harness.trial.Step;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -72,7 +73,7 @@ public final class Catalogue {
 
     private static final String QUICK = """
             kill leader, promote, hold 4, heal, settle, pause follower, hold 3, heal, isolate leader, hold 4, heal, settle,
-            rot-new follower, hold 2, heal, settle, wipe other follower, hold 2, heal, settle, kill all, hold 1, heal""";
+            wipe other follower, hold 2, heal""";
 
     private static final String IN_TURN = """
             kill leader, promote, hold 6, heal, settle, hold 3, kill follower, promote, hold 6, heal, settle, hold 3,

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.chaos.scenario;
 
-import io.trijet.harness.chaos.fault.FaultKind;
-import io.trijet.harness.chaos.fault.FaultTarget;
 import io.trijet.harness.cluster.ClusterMode;
+import io.trijet.harness.fault.FaultKind;
+import io.trijet.harness.fault.FaultTarget;
 import io.trijet.harness.machine.Prerequisite;
+import io.trijet.harness.trial.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +30,8 @@ public final class RandomScenario {
                     && kind != FaultKind.CLOCK_BACK)
             .toList();
 
-    private static final List<FaultTarget> TARGETS = List.of(FaultTarget.values());
+    private static final List<FaultTarget> TARGETS =
+            List.of(FaultTarget.LEADER, FaultTarget.FOLLOWER, FaultTarget.OTHER_FOLLOWER, FaultTarget.ALL);
 
     private RandomScenario() {}
 

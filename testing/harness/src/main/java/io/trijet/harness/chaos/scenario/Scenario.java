@@ -2,9 +2,10 @@
 package io.trijet.harness.chaos.scenario;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.trijet.harness.chaos.fault.FaultKind;
 import io.trijet.harness.cluster.ClusterMode;
+import io.trijet.harness.fault.FaultKind;
 import io.trijet.harness.machine.Prerequisite;
+import io.trijet.harness.trial.Step;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -4,6 +4,7 @@ package io.trijet.harness.chaos.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.harness.cluster.ClusterMode;
+import io.trijet.harness.trial.Step;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

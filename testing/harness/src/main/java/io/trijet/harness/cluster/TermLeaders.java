@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.cluster;
+
+import io.trijet.api.answer.NodeAccount.GroupAccount;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Nodes that said of themselves that they led, by group and term. Only grows; any thread.
+public final class TermLeaders {
+    private final Map<Term, Set<String>> leaders = new HashMap<>();
+
+    private final Map<String, Long> latest = new HashMap<>();
+    private boolean wasLeaderAlone;
+
+    private record Term(String group, long term) {}
+
+    /// Remembers one row of `groups` in a node's `/v1/replication`: what it is now, and what it tells of before.
+    public synchronized void note(String node, GroupAccount group) {
+        latest.merge(group.group(), group.term(), Math::max);
+        wasLeaderAlone |= group.leads() && group.acknowledgement().equals("STORED_ONLY");
+        if (group.leads()) note(node, group.group(), group.term());
+        for (var change : group.changes())
+            if (change.change().equals("leads")) note(node, group.group(), change.term());
+    }
+
+    private void note(String node, String group, long term) {
+        leaders.computeIfAbsent(new Term(group, term), _ -> new TreeSet<>()).add(node);
+    }
+
+    /// True if a leader said that it had no replica to make anything safe.
+    public synchronized boolean wasLeaderAlone() {
+        return wasLeaderAlone;
+    }
+
+    /// How many terms there have been, of all broker names together: at least one for each leader.
+    public synchronized long opened() {
+        return latest.values().stream().mapToLong(term -> term).sum();
+    }
+
+    /// The terms in which more than one node led, with their leaders: none, if all is well.
+    public synchronized List<String> contested() {
+        return leaders.entrySet().stream()
+                .filter(entry -> entry.getValue().size() > 1)
+                .map(entry -> entry.getKey().group() + " in term "
+                        + entry.getKey().term() + ": " + String.join(", ", entry.getValue()))
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.failover;
+
+import io.trijet.harness.cluster.SwitchTimes;
+import io.trijet.harness.cluster.TemporaryCluster;
+import io.trijet.harness.trial.Fault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// Collects what the nodes report about the failover of one broker name after a fault. One thread.
+final class SwitchWatch {
+    private final TemporaryCluster cluster;
+    private final Fault fault;
+    private final String group;
+    private long seenTerm;
+    private SwitchTimes times = SwitchTimes.NONE;
+
+    SwitchWatch(TemporaryCluster cluster, Fault fault, String group) {
+        this.cluster = cluster;
+        this.fault = fault;
+        this.group = group;
+    }
+
+    void look() throws InterruptedException {
+        var accounts = new ArrayList<SwitchTimes.Account>();
+        for (var node : cluster.plan().nodes())
+            cluster.replication(node)
+                    .flatMap(account -> account.group(group))
+                    .ifPresent(row -> accounts.add(new SwitchTimes.Account(node.name(), row)));
+        // An election may have to be repeated, and a later term may be a hand-over back.
+        var term = firstTerm(accounts, "safe").or(() -> firstTerm(accounts, "leads"));
+        if (term.isEmpty()) return;
+        // What was seen of a leader that never came to acknowledge is not mixed with the next one's.
+        var known = seenTerm == term.get() ? times : SwitchTimes.NONE;
+        seenTerm = term.get();
+        times = known.and(new SwitchTimes.Switch(fault.node().name(), seenTerm, fault.atMillis()), accounts);
+    }
+
+    /// The first term after the fault in which a node reports this change.
+    private Optional<Long> firstTerm(List<SwitchTimes.Account> accounts, String change) {
+        return accounts.stream()
+                .flatMap(account -> account.group().changes().stream())
+                .filter(row -> row.change().equals(change))
+                .map(row -> row.term())
+                .filter(term -> term > fault.led().getOrDefault(group, 0L))
+                .min(Long::compare);
+    }
+
+    /// The first acknowledgement follows whatever was seen last.
+    Map<String, Long> phases(Optional<Long> firstAcknowledgementNanos) {
+        var phases = times.phases(OptionalLong.of(fault.atMillis()));
+        long seen = phases.values().stream().mapToLong(Long::longValue).sum();
+        firstAcknowledgementNanos.ifPresent(
+                at -> phases.put("firstAcknowledgementMillis", Math.max(0, fault.millisUntil(at) - seen)));
+        return phases;
+    }
+}

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.fault;
+
+import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.Leaders;
+import io.trijet.harness.cluster.NodeApiClient;
+import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.cluster.NodeProcess;
+import io.trijet.harness.cluster.TemporaryCluster;
+import io.trijet.harness.fault.LinkFault.Links;
+import io.trijet.harness.relay.Relays;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/// The cluster that faults are done to, and what puts it back on its feet. One thread.
+public final class FaultScene implements AutoCloseable {
+    private static final Duration SETTLES_WITHIN = Duration.ofMinutes(2);
+    private static final Duration LED_WITHIN = Duration.ofSeconds(5);
+    private static final Duration HELPLESS = Duration.ofSeconds(15);
+    private static final Duration RESTS_BEFORE_RESTART = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration PROMOTES_WITHIN = Duration.ofSeconds(15);
+    private static final int MOST_RESTARTS = 20;
+
+    private final TemporaryCluster cluster;
+    private final Links links;
+    private final Consumer<String> listener;
+    private final List<Closeable> leftovers = new ArrayList<>();
+    private final Set<String> mayEnd = new TreeSet<>();
+    private final List<String> crashes = new ArrayList<>();
+    private boolean isMasterReplaced;
+
+    public FaultScene(TemporaryCluster cluster, Relays relays, Consumer<String> listener) {
+        this.cluster = cluster;
+        this.links = new Links(relays);
+        this.listener = listener;
+    }
+
+    public TemporaryCluster cluster() {
+        return cluster;
+    }
+
+    /// The node's process, alive or not.
+    NodeProcess process(NodePlan node) {
+        return cluster.process(node);
+    }
+
+    /// A file of that name beside the nodes' logs.
+    Path log(String name) {
+        return cluster.path().resolve("logs").resolve(name);
+    }
+
+    /// In how many lines of its log a node says these words.
+    long countInLog(NodePlan node, String words) throws IOException {
+        if (!Files.exists(node.logFile())) return 0;
+        try (var lines = Files.lines(node.logFile())) {
+            return lines.filter(line -> line.contains(words)).count();
+        }
+    }
+
+    Links links() {
+        return links;
+    }
+
+    /// For people who read the course of the run.
+    void tell(String what) {
+        listener.accept(what);
+    }
+
+    /// Closed at the end, before the cluster is removed.
+    void leave(Closeable what) {
+        leftovers.add(what);
+    }
+
+    /// As of now. If nobody leads the first group for a while, the first node counts as the one that should.
+    /// `acknowledged` counts the sends by broker name.
+    public List<NodePlan> pick(FaultTarget target, Map<String, Long> acknowledged) throws InterruptedException {
+        if (target == FaultTarget.BUSIEST) return List.of(busiest(acknowledged));
+        if (target == FaultTarget.ALL) return cluster.plan().nodes();
+        var leader = leader();
+        if (target == FaultTarget.LEADER) return List.of(leader);
+        var others = cluster.plan().others(leader);
+        return List.of(target == FaultTarget.FOLLOWER ? others.getFirst() : others.getLast());
+    }
+
+    private NodePlan leader() throws InterruptedException {
+        return cluster.leaders()
+                .await(cluster.plan().firstGroup(), 0, LED_WITHIN)
+                .map(Leaders.Leader::node)
+                .orElseGet(cluster.plan().nodes()::getFirst);
+    }
+
+    private NodePlan busiest(Map<String, Long> acknowledged) throws InterruptedException {
+        var busiest = cluster.leaders().all().entrySet().stream()
+                .max(Comparator.comparingLong(led -> acknowledged.getOrDefault(led.getKey(), 0L)));
+        return busiest.isPresent() ? busiest.get().getValue().node() : leader();
+    }
+
+    /// From now on it is not a finding if one of these ends by itself.
+    public void allowToEnd(List<NodePlan> nodes) {
+        for (var node : nodes) mayEnd.add(node.name());
+    }
+
+    /// In a mode without elections, makes the best of the other nodes master, whatever that loses. Returns its name.
+    public Optional<String> promoteAnother(NodePlan former) throws InterruptedException {
+        if (cluster.plan().mode().electsLeaders()) return Optional.empty();
+        isMasterReplaced = true;
+        var promoted = promoteBestOf(cluster.plan().others(former));
+        tell("operator: " + promoted.map(node -> node + " promoted").orElse("nobody could be promoted")
+                + " in place of " + former.name());
+        return promoted;
+    }
+
+    /// The one with the longest log.
+    private Optional<String> promoteBestOf(List<NodePlan> nodes) throws InterruptedException {
+        var group = cluster.plan().firstGroup();
+        var ends = new HashMap<NodePlan, Long>();
+        for (var node : nodes)
+            cluster.replication(node)
+                    .ifPresent(account -> ends.put(
+                            node, account.group(group).map(GroupAccount::end).orElse(0L)));
+        var best = ends.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+        try {
+            if (best.isPresent()) cluster.http().promote(best.get(), group, true, PROMOTES_WITHIN);
+            return best.map(NodePlan::name);
+        } catch (IOException | NodeApiClient.Refused e) {
+            return Optional.empty();
+        }
+    }
+
+    /// The disk of a node is gone; in a mode without elections it may have been the master's.
+    void noteLostDisk() {
+        isMasterReplaced = true;
+    }
+
+    /// True if what only the former master had may be gone.
+    public boolean isMasterReplaced() {
+        return isMasterReplaced;
+    }
+
+    /// Starts the node if it does not run. It is not ready yet.
+    public void start(NodePlan node) throws ClusterException, InterruptedException {
+        if (cluster.process(node).isAlive()) return;
+        noteCrash(node);
+        cluster.restart(node);
+    }
+
+    private void noteCrash(NodePlan node) {
+        var process = cluster.process(node);
+        if (process.state() != NodeProcess.State.CRASHED) return;
+        var what = node.name() + " ended by itself with code " + process.exitCode();
+        tell(what);
+        if (!mayEnd.contains(node.name())) crashes.add(what);
+    }
+
+    /// A promise beside those that the judge looks at was not kept.
+    public void blame(String what) {
+        crashes.add(what);
+    }
+
+    /// Nodes that ended by themselves, although no fault can explain it, and what else there is to blame.
+    public List<String> crashes() {
+        return List.copyOf(crashes);
+    }
+
+    /// Starts whoever does not run, and waits until each group has a leader and everyone is in sync.
+    public void settle() throws ClusterException, InterruptedException {
+        long began = System.nanoTime();
+        long started = began;
+        int restarts = 0;
+        boolean isHelped = false;
+        while (!cluster.isSettled()) {
+            long now = System.nanoTime();
+            if (now - began > SETTLES_WITHIN.toNanos())
+                throw new ClusterException(
+                        "the cluster is not at rest " + SETTLES_WITHIN.toSeconds() + " s after all was healed: "
+                                + standing(),
+                        "the nodes' logs are in " + cluster.path());
+            if (now - started > RESTS_BEFORE_RESTART.toNanos()) {
+                started = now;
+                for (var node : cluster.plan().nodes()) {
+                    if (cluster.process(node).isAlive() || restarts == MOST_RESTARTS) continue;
+                    restarts++;
+                    start(node);
+                }
+            }
+            if (!isHelped
+                    && now - began > HELPLESS.toNanos()
+                    && cluster.leaders().all().isEmpty()) {
+                isHelped = true;
+                promoteBest();
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
+    /// Where nobody is elected and nobody leads, a person would make somebody lead.
+    private void promoteBest() throws InterruptedException {
+        if (cluster.plan().mode().electsLeaders()) return;
+        isMasterReplaced = true;
+        tell("operator: nobody leads; " + promoteBestOf(cluster.plan().nodes()).orElse("nobody") + " promoted");
+    }
+
+    private String standing() throws InterruptedException {
+        var text = new ArrayList<String>();
+        for (var node : cluster.plan().nodes()) {
+            var account = cluster.replication(node);
+            if (account.isEmpty()) text.add(node.name() + " does not answer");
+            else
+                for (var group : account.get().groups())
+                    text.add(node.name() + " " + group.group() + " " + group.role() + " term " + group.term() + " end "
+                            + group.end() + " safe " + group.safeEnd() + " " + group.trouble());
+        }
+        return String.join("; ", text);
+    }
+
+    /// Undoes what faults left behind outside the cluster's directory.
+    @Override
+    public void close() throws IOException {
+        for (var leftover : leftovers.reversed()) leftover.close();
+    }
+}

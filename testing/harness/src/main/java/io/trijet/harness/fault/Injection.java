@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.fault;
+
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.NodePlan;
+import java.io.IOException;
+import java.util.List;
+
+/// A fault that was done to particular nodes. For one thread.
+///
+/// `hasBitten`: whether it did what it was meant to do, as far as can be seen from outside; asked before it
+/// is healed. A run in which a fault did not bite proves nothing. `heal`, once, undoes it, and starts nodes
+/// that ended by it; they may have to catch up.
+public record Injection(Check hasBitten, Work heal) {
+    /// A look at the nodes.
+    public interface Check {
+        boolean holds() throws ClusterException, IOException, InterruptedException;
+    }
+
+    /// Action on the nodes.
+    public interface Work {
+        void run() throws ClusterException, IOException, InterruptedException;
+    }
+
+    /// Does it. `nodes`: one, or for `KILL`, `PAUSE` and `QUOTA` several.
+    public static Injection inject(FaultScene stage, FaultKind kind, List<NodePlan> nodes)
+            throws ClusterException, IOException, InterruptedException {
+        var node = nodes.getFirst();
+        return switch (kind) {
+            case KILL -> ProcessFaults.kill(stage, nodes);
+            case PAUSE -> ProcessFaults.pause(stage, nodes);
+            case STORM -> ProcessFaults.storm(stage, node);
+            case STARVE -> ProcessFaults.starve(stage, node, 10);
+            case BUSY -> ProcessFaults.busyNeighbours(stage);
+            case QUOTA -> ProcessFaults.quota(stage, nodes);
+            case LITTLE_MEMORY -> ProcessFaults.littleMemory(stage, node);
+            case NO_FILES -> ConnectionFaults.noFiles(stage, node);
+            case FEW_FILES -> ConnectionFaults.fewFiles(stage, node);
+            case HALF_FRAMES -> ConnectionFaults.halfFrames(stage, node);
+            case WIPE -> NodeDiskFaults.wipe(stage, node);
+            case ISOLATE, PART, MUTE, DEAF, FLAP, DELAY, LAG, LOSS -> LinkFault.inject(stage, kind, node);
+            case ROT_OLD, ROT_NEW, ROT_LIVE -> NodeDiskFaults.rot(stage, kind, node);
+            case DELETE_SEGMENT, DELETE_INDEX -> NodeDiskFaults.delete(stage, kind, node);
+            case SLOW_FSYNC, HANG_FSYNC, FAIL_FSYNC -> NodeDiskFaults.traceFsync(stage, kind, node);
+            case FREEZE_DISK -> NodeDiskFaults.freeze(stage, node);
+            case FULL_DISK -> NodeDiskFaults.fill(stage, node);
+            case CLOCK_AHEAD, CLOCK_BACK -> ClockJump.inject(stage, kind, node);
+        };
+    }
+}

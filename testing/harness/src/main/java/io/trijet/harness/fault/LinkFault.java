@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.fault;
+
+import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.relay.Flow.Setting;
+import io.trijet.harness.relay.Relays;
+import io.trijet.harness.relay.Relays.Direction;
+import io.trijet.harness.rounds.RepeatedTask;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// Members do not hear each other, or late, or their connections break.
+final class LinkFault {
+    private static final Duration FLAPS_EVERY = Duration.ofMillis(700);
+    private static final Setting LATE = Setting.late(150);
+    private static final Setting VERY_LATE = Setting.late(1_000);
+    private static final Setting LOSSY = Setting.lossy(5);
+    private static final Map<FaultKind, Setting> SETTINGS = Map.of(
+            FaultKind.ISOLATE, Setting.CUT,
+            FaultKind.FLAP, Setting.CUT,
+            FaultKind.PART, Setting.CUT,
+            FaultKind.MUTE, Setting.CUT,
+            FaultKind.DEAF, Setting.CUT,
+            FaultKind.DELAY, LATE,
+            FaultKind.LAG, VERY_LATE,
+            FaultKind.LOSS, LOSSY);
+    /// They concern what the node says, or what it hears.
+    private static final Set<FaultKind> SPEAKING =
+            EnumSet.of(FaultKind.ISOLATE, FaultKind.FLAP, FaultKind.DELAY, FaultKind.MUTE);
+
+    private static final Set<FaultKind> HEARING =
+            EnumSet.of(FaultKind.ISOLATE, FaultKind.FLAP, FaultKind.DELAY, FaultKind.DEAF, FaultKind.LAG);
+
+    private LinkFault() {}
+
+    static Injection inject(FaultScene stage, FaultKind kind, NodePlan node) {
+        var nodes = stage.cluster().plan().nodes();
+        var next = nodes.get((nodes.indexOf(node) + 1) % nodes.size()).name();
+        Relays.Settings settings = direction -> of(kind, node.name(), next, direction);
+        var links = stage.links();
+        long touchedBefore = links.touched();
+        links.set(settings);
+        var flapping = RepeatedTask.after(FLAPS_EVERY, "flap", () -> links.toggle(settings));
+        if (kind == FaultKind.FLAP) flapping.start();
+        return new Injection(() -> links.touched() > touchedBefore, () -> {
+            flapping.close();
+            links.heal(settings);
+        });
+    }
+
+    /// What the fault does to one direction.
+    static Setting of(FaultKind kind, String node, String next, Direction direction) {
+        boolean says = direction.from().equals(node);
+        boolean hears = direction.to().equals(node);
+        boolean isPair = (says && direction.to().equals(next))
+                || (hears && direction.from().equals(next));
+        var setting = SETTINGS.get(kind);
+        if (setting == null) throw new IllegalArgumentException(kind + " is nothing of the network's");
+        boolean isConcerned = (says && SPEAKING.contains(kind))
+                || (hears && HEARING.contains(kind))
+                || (isPair && kind == FaultKind.PART)
+                || kind == FaultKind.LOSS;
+        return isConcerned ? setting : Setting.UNTOUCHED;
+    }
+
+    /// Combined effect of all active faults on the links between members. Of several the worst counts. Any thread.
+    static final class Links {
+        private final Relays relays;
+        private final Set<Relays.Settings> active = new HashSet<>();
+
+        Links(Relays relays) {
+            this.relays = relays;
+        }
+
+        synchronized void set(Relays.Settings fault) {
+            active.add(fault);
+            relays.set(Relays.Settings.worst(active));
+        }
+
+        synchronized void heal(Relays.Settings fault) {
+            active.remove(fault);
+            relays.set(Relays.Settings.worst(active));
+        }
+
+        synchronized void toggle(Relays.Settings fault) {
+            if (active.contains(fault)) heal(fault);
+            else set(fault);
+        }
+
+        /// How many pieces were held, delayed or lost so far.
+        long touched() {
+            return relays.touched();
+        }
+    }
+}

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.fault;
+
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.machine.BackgroundCommand;
+import io.trijet.harness.machine.Prerequisite;
+import io.trijet.harness.machine.ProcessUsage;
+import io.trijet.harness.rounds.Polling;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/// Faults of a node's process: it dies, hangs, or is short of processor time or memory.
+final class ProcessFaults {
+    private static final List<Long> LIVES_MILLIS = List.of(200L, 1_500L, 700L, 3_000L, 1_000L);
+    /// Stops a process and lets it go on, and ends with it.
+    private static final String STARVE =
+            "while kill -CONT \"$1\"; do sleep \"$2\"; kill -STOP \"$1\"; sleep \"$3\"; done";
+
+    private static final int LOOKS = 20;
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(17);
+    private static final Duration STOPS_WITHIN = Duration.ofMillis(500);
+    private static final int QUOTA_MILLIS = 20;
+    private static final int NEIGHBOURS = 30;
+    private static final long ROOM_BYTES = 1 << 20;
+
+    private ProcessFaults() {}
+
+    /// kill -9 of these nodes, all at once.
+    static Injection kill(FaultScene stage, List<NodePlan> nodes) throws InterruptedException {
+        boolean wereAlive = nodes.stream().allMatch(node -> stage.process(node).isAlive());
+        for (var node : nodes) stage.process(node).kill();
+        return new Injection(
+                () -> wereAlive
+                        && nodes.stream().noneMatch(node -> stage.process(node).isAlive()),
+                () -> {
+                    for (var node : nodes) stage.start(node);
+                });
+    }
+
+    /// SIGSTOP: sockets stay open, nothing answers.
+    static Injection pause(FaultScene stage, List<NodePlan> nodes) throws ClusterException, InterruptedException {
+        for (var node : nodes) stage.process(node).pause();
+        return new Injection(
+                () -> {
+                    // A busy process stops once each of its threads has noticed the signal.
+                    for (var node : nodes)
+                        if (!Polling.until(STOPS_WITHIN, BETWEEN_LOOKS, () -> isStopped(stage, node))) return false;
+                    return true;
+                },
+                () -> {
+                    for (var node : nodes) {
+                        // A watchdog may have killed it.
+                        if (stage.process(node).isAlive()) stage.process(node).resume();
+                        else stage.start(node);
+                    }
+                });
+    }
+
+    private static boolean isStopped(FaultScene stage, NodePlan node) throws IOException {
+        var process = stage.process(node);
+        return process.isAlive() && ProcessUsage.isStopped(process.pid());
+    }
+
+    /// kill -9 and a start at once, again and again, also before the start is done.
+    static Injection storm(FaultScene stage, NodePlan node) throws ClusterException, InterruptedException {
+        int deaths = 0;
+        for (long life : LIVES_MILLIS) {
+            if (stage.process(node).isAlive()) deaths++;
+            stage.process(node).kill();
+            stage.start(node);
+            Thread.sleep(life);
+        }
+        boolean hasAlwaysDied = deaths == LIVES_MILLIS.size();
+        return new Injection(() -> hasAlwaysDied, () -> stage.start(node));
+    }
+
+    /// A node that gets little of the processor: a shell stops it and lets it go on, as a CPU quota does in
+    /// each of its periods. Needs no root and no cgroup. `runsMillis`: of each 100 ms.
+    static Injection starve(FaultScene stage, NodePlan node, int runsMillis) throws IOException {
+        var pid = Long.toString(stage.process(node).pid());
+        var line = List.of("sh", "-c", STARVE, "starve", pid, seconds(runsMillis), seconds(100 - runsMillis));
+        var shell = BackgroundCommand.start(stage.log("starve.log"), line);
+        return new Injection(() -> isMostlyStopped(stage, node), () -> {
+            shell.end();
+            if (stage.process(node).isAlive()) stage.process(node).resume();
+            stage.start(node);
+        });
+    }
+
+    private static String seconds(int millis) {
+        return String.format(Locale.ROOT, "0.%03d", millis);
+    }
+
+    private static boolean isMostlyStopped(FaultScene stage, NodePlan node) throws IOException, InterruptedException {
+        int stopped = 0;
+        for (int i = 0; i < LOOKS; i++) {
+            if (isStopped(stage, node)) stopped++;
+            Thread.sleep(BETWEEN_LOOKS);
+        }
+        return stopped > LOOKS / 2;
+    }
+
+    /// Each node may use 20 ms of processor time in each 100 ms, as a container with a fifth of a core. All
+    /// its threads stand still once that is used up.
+    ///
+    /// The kernel's own quota where cgroup v1 has a `cpu` controller that may be written, else signals.
+    static Injection quota(FaultScene stage, List<NodePlan> nodes) throws IOException {
+        boolean isKernels = Prerequisite.CPU_CONTROLLER.isMet();
+        stage.tell("the quota is " + (isKernels ? "a control group's" : "kept by signals"));
+        var limits = new ArrayList<Injection>();
+        for (var node : nodes) limits.add(isKernels ? throttle(stage, node) : starve(stage, node, QUOTA_MILLIS));
+        return new Injection(
+                () -> {
+                    for (var limit : limits) if (!limit.hasBitten().holds()) return false;
+                    return true;
+                },
+                () -> {
+                    for (var limit : limits) limit.heal().run();
+                });
+    }
+
+    private static Injection throttle(FaultScene stage, NodePlan node) throws IOException {
+        var limits = Map.of("cpu.cfs_period_us", 100_000L, "cpu.cfs_quota_us", QUOTA_MILLIS * 1_000L);
+        Predicate<String> tellsOfIt = line -> line.startsWith("nr_throttled ") && !line.endsWith(" 0");
+        return new ControlGroup(stage, node, Prerequisite.CPU_GROUPS).limit(limits, "cpu.stat", tellsOfIt);
+    }
+
+    /// A node runs short of memory: it is put into a control group whose limit counts what it takes from then
+    /// on, the pages of its files among it. The kernel takes pages back, and kills it if that does not do.
+    static Injection littleMemory(FaultScene stage, NodePlan node) throws IOException {
+        return new ControlGroup(stage, node, Prerequisite.MEMORY_CONTROLLER)
+                .limit(Map.of("memory.limit_in_bytes", ROOM_BYTES), "memory.failcnt", count -> !count.equals("0"));
+    }
+
+    /// One node in a control group of its own (cgroup v1), which limits what it gets. `all` is the group of
+    /// those without a limit.
+    private record ControlGroup(FaultScene stage, NodePlan node, Path all) {
+        private Path own() {
+            return all.resolve("trijet-chaos-" + ProcessHandle.current().pid() + "-" + node.name());
+        }
+
+        /// It has bitten once a line of that file tells of it.
+        Injection limit(Map<String, Long> limits, String file, Predicate<String> tellsOfIt) throws IOException {
+            stage.leave(this::free);
+            Files.createDirectories(own());
+            for (var limit : limits.entrySet())
+                Files.writeString(
+                        own().resolve(limit.getKey()), limit.getValue().toString());
+            move(own());
+            return new Injection(
+                    () -> Files.readAllLines(own().resolve(file)).stream().anyMatch(tellsOfIt), () -> {
+                        free();
+                        stage.start(node);
+                    });
+        }
+
+        private void move(Path to) throws IOException {
+            Files.writeString(
+                    to.resolve("cgroup.procs"),
+                    Long.toString(stage.process(node).pid()));
+        }
+
+        private void free() throws IOException {
+            if (!Files.exists(own())) return;
+            if (stage.process(node).isAlive()) move(all);
+            Files.delete(own());
+        }
+    }
+
+    /// Other processes on the nodes' machine that compute without a break. Each ends by itself after five
+    /// minutes, whatever becomes of this process.
+    static Injection busyNeighbours(FaultScene stage) throws IOException {
+        var line = List.of("timeout", "300", "sh", "-c", "while :; do :; done");
+        var running = new ArrayList<BackgroundCommand>();
+        for (int i = 0; i < NEIGHBOURS; i++) running.add(BackgroundCommand.start(stage.log("busy.log"), line));
+        return new Injection(() -> running.stream().allMatch(BackgroundCommand::isAlive), () -> {
+            for (var one : running) one.end();
+        });
+    }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.trial;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/// Events of a run with their times: told at once and remembered. Any thread.
+public final class RunLog {
+    private final long beganNanos = System.nanoTime();
+    private final Consumer<String> progress;
+    private final List<Event> events = new ArrayList<>();
+
+    /// Event so many seconds after the run began.
+    public record Event(double seconds, String what) {}
+
+    public RunLog(Consumer<String> progress) {
+        this.progress = progress;
+    }
+
+    public synchronized void note(String what) {
+        double seconds = seconds(System.nanoTime());
+        events.add(new Event(seconds, what));
+        progress.accept(String.format(Locale.ROOT, "  %6.1f s  %s", seconds, what));
+    }
+
+    /// Since the beginning, to a tenth.
+    public double seconds(long nanos) {
+        return Math.round((nanos - beganNanos) / 1e8) / 10.0;
+    }
+
+    public synchronized List<Event> events() {
+        return List.copyOf(events);
+    }
+}

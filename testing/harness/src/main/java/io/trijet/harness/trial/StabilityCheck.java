@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.trial;
+
+import io.trijet.harness.cluster.TemporaryCluster;
+import io.trijet.harness.workload.SendingApplication;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// Check that a cluster keeps its leaders and serves its producers while it is short of something. One thread.
+///
+/// In the first minute it may find out how patient it has to be.
+record StabilityCheck(TemporaryCluster cluster, SendingApplication producers) {
+    private static final Duration FINDS_OUT = Duration.ofMinutes(1);
+    private static final long CHANGES_PER_MINUTE = 2;
+
+    /// Lets `time` pass, and says what was wrong meanwhile. `runLog` gets the figures.
+    List<String> judge(Duration time, RunLog runLog) throws InterruptedException {
+        long refusedBefore = producers.failedCount();
+        long began = opened();
+        Thread.sleep(FINDS_OUT);
+        long opened = opened();
+        long from = System.nanoTime();
+        Thread.sleep(time.minus(FINDS_OUT));
+        long changes = opened() - opened;
+        double minutes = (System.nanoTime() - from) / (double) TimeUnit.MINUTES.toNanos(1);
+        long refused = producers.failedCount() - refusedBefore;
+        runLog.note(String.format(
+                "terms opened: %d in the first minute, %d in the %.1f minutes after it; sends not acknowledged: %d",
+                opened - began, changes, minutes, refused));
+        var wrong = new ArrayList<String>();
+        if (changes > Math.ceil(CHANGES_PER_MINUTE * minutes))
+            wrong.add(changes + " terms were opened in " + Math.round(minutes * 60) + " s after the first minute");
+        if (refused > 0) wrong.add(refused + " sends were not acknowledged");
+        return wrong;
+    }
+
+    private long opened() throws InterruptedException {
+        cluster.leaders().all();
+        return cluster.termLeaders().opened();
+    }
+}

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.trial;
+
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.ClusterPlan;
+import io.trijet.harness.cluster.ClusterShape;
+import io.trijet.harness.cluster.NodeCommand;
+import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.cluster.PeerAddresses;
+import io.trijet.harness.cluster.RestartableNodes;
+import io.trijet.harness.cluster.TemporaryCluster;
+import io.trijet.harness.evidence.Acknowledged;
+import io.trijet.harness.evidence.Proof;
+import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.fault.FaultKind;
+import io.trijet.harness.fault.FaultScene;
+import io.trijet.harness.fault.FaultTarget;
+import io.trijet.harness.fault.Injection;
+import io.trijet.harness.relay.Relays;
+import io.trijet.harness.rounds.Polling;
+import io.trijet.harness.workload.SendingApplication;
+import io.trijet.protocol.Permission;
+import io.trijet.tools.cli.Connections;
+import io.trijet.tools.cluster.RollingRestart;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The one runner of "start, load, break, judge": starts a cluster of its own, sends to it, plays `Step`s on it, and
+/// looks for what was acknowledged. `chaos`, `failover`, `bench --compare` and `lab bug` differ in their steps and in
+/// what they measure meanwhile. One thread.
+public final class Trial {
+    private static final Duration CREATES_WITHIN = Duration.ofSeconds(45);
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    private final FaultScene scene;
+    private final RunLog log;
+    private final TopicWorkload newTopics;
+    private final List<Fault> injected = new ArrayList<>();
+    private final List<Fault> active = new ArrayList<>();
+    private Optional<SendingApplication> load = Optional.empty();
+
+    /// The cluster of a trial. `isRelayed`: its members talk through relays, which faults of links need. Relays run in
+    /// this process: they cost time, and are silent for all members when it gets no processor.
+    public record Setup(
+            ClusterShape shape, Path directory, Map<String, String> settings, boolean isRelayed, NodeCommand command) {
+        /// The usual nodes, in a new directory below that one.
+        public static Setup relayed(ClusterShape shape, Path below, String prefix) {
+            return new Setup(shape, TemporaryCluster.place(below, prefix), Map.of(), true, NodeCommand.ofThisProcess());
+        }
+    }
+
+    /// What is done and measured on the running cluster.
+    public interface Act<T> {
+        T play(Trial trial) throws Failure, IOException, InterruptedException;
+    }
+
+    private Trial(FaultScene scene, RunLog log) {
+        this.scene = scene;
+        this.log = log;
+        newTopics = new TopicWorkload(scene.cluster().plan(), SentMessageId.newRun());
+    }
+
+    /// The cluster is gone afterwards. `progress` hears each event.
+    public static <T> T run(Setup setup, Consumer<String> progress, Act<T> act) throws Failure, InterruptedException {
+        var relays = new Relays();
+        var ways = setup.isRelayed() ? relays : PeerAddresses.direct();
+        var wish = new TemporaryCluster.Wish(setup.shape(), setup.directory(), ways, setup.settings());
+        try (relays;
+                var cluster = TemporaryCluster.start(wish, setup.command())) {
+            var log = new RunLog(progress);
+            try (var scene = new FaultScene(cluster, relays, log::note)) {
+                return act.play(new Trial(scene, log));
+            }
+        } catch (IOException e) {
+            throw unjudged(setup.shape().describe(), e);
+        }
+    }
+
+    public static Failure unjudged(String what, IOException cause) {
+        return new Failure(
+                ExitCode.UNREACHABLE,
+                what + " could not be judged: " + cause.getMessage(),
+                "try again; if it stays, say so in an issue",
+                cause);
+    }
+
+    public TemporaryCluster cluster() {
+        return scene.cluster();
+    }
+
+    public ClusterPlan plan() {
+        return cluster().plan();
+    }
+
+    public FaultScene scene() {
+        return scene;
+    }
+
+    public RunLog log() {
+        return log;
+    }
+
+    /// What the step `found` has created.
+    public TopicWorkload newTopics() {
+        return newTopics;
+    }
+
+    // ---- Load
+
+    /// Tries again while leaders change: on a busy machine they may, and the outcome of a first try is then unknown.
+    public void createTopic(String topic, int queues) throws Failure, InterruptedException {
+        var admin = Connections.admin(plan().namesrvAddresses());
+        Polling.retry(CREATES_WITHIN, POLL, () -> admin.createTopic(topic, queues, Permission.READ_WRITE));
+    }
+
+    /// Starts the usual load on a topic. The caller closes it.
+    public SendingApplication send(String topic, SendingApplication.Pace pace) throws ClusterException {
+        return under(SendingApplication.start(plan().namesrvAddresses(), topic, SentMessageId.newRun(), pace));
+    }
+
+    /// Names the load that the target `busiest` and the step `endure` look at.
+    public SendingApplication under(SendingApplication application) {
+        load = Optional.of(application);
+        return application;
+    }
+
+    // ---- Break
+
+    /// Plays steps as `Step.parse` reads them.
+    public void play(String steps) throws ClusterException, IOException, InterruptedException {
+        play(Step.parse(steps));
+    }
+
+    public void play(List<Step> steps) throws ClusterException, IOException, InterruptedException {
+        for (var step : steps) take(step);
+    }
+
+    private void take(Step step) throws ClusterException, IOException, InterruptedException {
+        switch (step) {
+            case Step.Inject(var kind, var target) -> inject(kind, target);
+            case Step.Hold(var time) -> hold(time);
+            case Step.Endure(var time) ->
+                new StabilityCheck(cluster(), load.orElseThrow())
+                        .judge(time, log)
+                        .forEach(scene::blame);
+            case Step.Found _ -> log.note(newTopics.found());
+            case Step.Promote _ -> {
+                if (!injected.isEmpty()) scene.promoteAnother(last().node());
+            }
+            case Step.Heal _ -> heal();
+            case Step.Settle _ -> {
+                scene.settle();
+                log.note("in sync");
+            }
+            case Step.Roll _ -> {
+                log.note("rolling restart");
+                new RollingRestart<>(new RestartableNodes(cluster()), log::note).run();
+            }
+            case Step.Repeat(var time, var steps) -> {
+                long end = System.nanoTime() + time.toNanos();
+                while (System.nanoTime() - end < 0) play(steps);
+            }
+        }
+    }
+
+    private void inject(FaultKind kind, FaultTarget target) throws ClusterException, IOException, InterruptedException {
+        var nodes = scene.pick(target, load.map(SendingApplication::byGroup).orElse(Map.of()));
+        if (kind.mayEndNode()) scene.allowToEnd(nodes);
+        var led = cluster().leaders().ledBy(nodes);
+        var what = kind + " " + target + " ("
+                + String.join(", ", nodes.stream().map(NodePlan::name).toList()) + ")";
+        log.note(what);
+        long began = System.nanoTime();
+        var injection = Injection.inject(scene, kind, nodes);
+        // SIGSTOP is sent by a process of its own, which takes a while to start.
+        var fault = new Fault(what, nodes, led, injection, kind == FaultKind.PAUSE ? System.nanoTime() : began);
+        injected.add(fault);
+        active.add(fault);
+    }
+
+    /// Lets time pass. A node that a watchdog kills meanwhile is started again.
+    public void hold(Duration time) throws ClusterException, InterruptedException {
+        long end = System.nanoTime() + time.toNanos();
+        for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
+            for (var node : plan().nodes()) if (cluster().process(node).wasPutDown()) scene.start(node);
+            Thread.sleep(Duration.ofNanos(Math.min(left, POLL.toNanos())));
+        }
+    }
+
+    private void heal() throws ClusterException, IOException, InterruptedException {
+        for (var fault : active.reversed()) {
+            fault.heal();
+            log.note("healed: " + fault.what() + (fault.hasBitten() ? "" : ", which did not bite"));
+        }
+        active.clear();
+    }
+
+    /// The fault that was injected last.
+    public Fault last() {
+        return injected.getLast();
+    }
+
+    public List<Fault> faults() {
+        return List.copyOf(injected);
+    }
+
+    // ---- Judge
+
+    /// Heals everything, and looks for the acknowledged messages on every replica.
+    public Proof prove(String topic, List<Acknowledged> acknowledged)
+            throws ClusterException, IOException, InterruptedException {
+        play("heal, settle");
+        for (var node : plan().nodes()) cluster().awaitReady(node);
+        return Proof.of(plan(), cluster().http(), topic, acknowledged);
+    }
+}

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.integration.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.trijet.harness.cluster.NodeCommand;
+import io.trijet.harness.cluster.ShortProcess;
+import io.trijet.integration.tree.SourceTree;
+import io.trijet.tools.cli.CommandLineProgram;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Trijet's programs as the launcher has built them, in processes of their own or in this one.
+public final class Programs {
+    private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+
+    /// For programs that end before the optimizing compiler pays off.
+    private static final List<String> SHORT_LIVED =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
+
+    private static final Path BUILD = build();
+
+    private Programs() {}
+
+    /// `./trijet test` names it. Under an IDE the launcher is asked, which builds if it must.
+    private static Path build() {
+        var named = System.getProperty("trijet.build");
+        if (named != null) return Path.of(named);
+        try {
+            var said = ShortProcess.require(SourceTree.root().resolve("trijet").toString(), "build", "--where");
+            return Path.of(said.lines().toList().getLast());
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException("./trijet build failed", e);
+        }
+    }
+
+    /// For commands in this process that start nodes and tools: they find them as under the launcher.
+    public static void useBuild() {
+        System.setProperty("trijet.node.arguments", BUILD.resolve("server.args").toString());
+        System.setProperty(
+                "trijet.harness.arguments", BUILD.resolve("harness.args").toString());
+    }
+
+    /// `options` are for the JVM.
+    public static NodeCommand node(String... options) {
+        return command("server", options);
+    }
+
+    /// The command line of the program whose `Main` is in this module.
+    public static List<String> line(String module, String... arguments) {
+        return command(module).program("io.trijet." + module + ".Main", List.of(arguments));
+    }
+
+    /// Starts any class on the class path of that program.
+    public static NodeCommand command(String module, String... options) {
+        var arguments = new ArrayList<>(List.of("@" + BUILD.resolve(module + ".args")));
+        arguments.addAll(SHORT_LIVED);
+        arguments.addAll(List.of(options));
+        return new NodeCommand(JAVA, arguments);
+    }
+
+    /// Runs it to its end. Returns its exit code, a space, and all that it printed.
+    public static String run(List<String> line) throws IOException, InterruptedException {
+        var process = new ProcessBuilder(line).redirectErrorStream(true).start();
+        var said = new String(process.getInputStream().readAllBytes(), UTF_8);
+        return process.waitFor() + " " + said;
+    }
+
+    /// Runs a command in this process. Returns its exit code, a line feed, and all that it printed.
+    public static String runHere(Object command, String... arguments) {
+        var said = new StringWriter();
+        int code = CommandLineProgram.parserOf(command)
+                .setOut(new PrintWriter(said, true))
+                .setErr(new PrintWriter(said, true))
+                .execute(arguments);
+        return code + "\n" + said;
+    }
+}
