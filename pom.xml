@@ -80,9 +80,6 @@
     <errorprone.version>2.51.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
-
-    <test.jvm.arguments>-ea -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
-    <surefire.groups/>
   </properties>
 
   <dependencyManagement>
@@ -215,13 +212,6 @@
             </licenseHeader>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>process-sources</phase>
-            <goals><goal>check</goal></goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -229,30 +219,19 @@
         <version>3.15.0</version>
         <configuration>
           <release>${maven.compiler.release}</release>
-          <showWarnings>true</showWarnings>
           <parameters>true</parameters>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
-          <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-classfile,-restricted,-requires-automatic,-requires-transitive-automatic,-exports,-path</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:StringCaseLocaleUsage:ERROR</arg>
-          </compilerArgs>
+          <!-- Lints belong to ./trijet test: testing/lint/run. -->
+          <proc>none</proc>
         </configuration>
       </plugin>
       <plugin>
+        <!-- For IDEs and plain `mvn test`. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.5</version>
         <configuration>
-          <argLine>${test.jvm.arguments}</argLine>
-          <trimStackTrace>false</trimStackTrace>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <excludedGroups>long</excludedGroups>
         </configuration>
       </plugin>
     </plugins>
@@ -260,32 +239,29 @@
 
   <profiles>
     <profile>
-      <!-- The formatter reads Java 25 only when Maven itself runs on it, as it does in `./trijet test`. -->
-      <id>maven-on-an-old-jdk</id>
-      <activation><jdk>(,25)</jdk></activation>
-      <properties><spotless.check.skip>true</spotless.check.skip></properties>
+      <!-- ./trijet test: Maven builds the tests and lists their class paths, and JUnit's launcher runs them. -->
+      <id>tests</id>
+      <properties><skipTests>true</skipTests></properties>
+      <modules><module>testing/lint</module></modules>
+      <dependencies>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><version>${junit.version}</version><scope>test</scope></dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
-            <!-- Then the compiler is the toolchain's, a process of its own that does not read .mvn/jvm.config. -->
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-              </compilerArgs>
-            </configuration>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-class-path</id>
+                <phase>package</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration>
+                  <includeScope>test</includeScope>
+                  <outputFile>${project.build.directory}/test-class-path</outputFile>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -4,6 +4,33 @@
 
 say() { printf '%s\n' "trijet: $*" >&2; }
 
+# program_of TABLE COMMAND ARGUMENT...: which program has the command; fails if none has.
+program_of() {
+  local program name
+  # Files are the node program's, nodes that run the tools'.
+  [ "$2 ${3:-}" != "config convert" ] || { echo server && return; }
+  while read -r program name _; do
+    [ "$program" = '#' ] || [ "$name" != "$2" ] || { echo "$program" && return; }
+  done <"$1"
+  return 1
+}
+
+# summary_of COMMAND TABLE
+summary_of() {
+  local program name summary
+  while read -r program name summary; do [ "$program" = '#' ] || [ "$name" != "$1" ] || echo "$summary"; done <"$2"
+}
+
+# print_commands LAUNCHER TABLE PROGRAMS: the head of a launcher's help. PROGRAMS is a regular expression.
+print_commands() {
+  local program name summary
+  printf 'Trijet: a highly available message broker that Apache RocketMQ clients talk to.\n\n'
+  while read -r program name summary; do
+    [ "$program" = '#' ] || ! [[ $program =~ ^($3)$ ]] || printf '  %s %-9s %s\n' "$1" "$name" "$summary"
+  done <"$2"
+  printf '\n%s COMMAND --help explains a command and its options.\n\n' "$1"
+}
+
 # The options of every JVM, one a line, for an argument file. The collector is named by turning off all others: the
 # environment may ask for one for all Java programs of the machine, and a JVM does not start with two.
 jvm_options() {

@@ -42,7 +42,13 @@
         <!-- A provider at which people log in, for the tests of the server. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
+        <executions>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <!-- Also where tests are not compiled: then it is empty, but modules that name it can be built. -->
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -48,7 +48,13 @@
         <!-- Free ports and certificates, for the tests of the modules above. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
+        <executions>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <!-- Also where tests are not compiled: then it is empty, but modules that name it can be built. -->
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -5,15 +5,10 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.trijet</groupId><artifactId>trijet</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>integration</artifactId>
-  <properties>
-    <trijet.forks>2</trijet.forks>
-    <!-- Takes minutes: docs/testing.md says how to run it. -->
-    <excludedGroups>alerts,growth,long,takeover</excludedGroups>
-  </properties>
   <dependencies>
     <dependency>
-      <!-- Nodes run as processes on the server's own class path (node/server/target/class-path): nothing of it belongs on ours. -->
-      <groupId>io.trijet</groupId><artifactId>server</artifactId><scope>test</scope>
+      <!-- For issuing certificates. Nodes run as processes on a class path of their own: none of it belongs on ours. -->
+      <groupId>io.trijet</groupId><artifactId>runtime</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>lab</artifactId><scope>test</scope></dependency>
@@ -49,17 +44,4 @@
     <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-xml</artifactId><version>${jackson.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>1.65.0</version><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Most of their time these tests wait for a cluster: two classes at once, each in a process of its own. -->
-          <forkCount>${trijet.forks}</forkCount>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

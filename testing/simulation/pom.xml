@@ -5,10 +5,6 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.trijet</groupId><artifactId>trijet</artifactId><version>${revision}</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>simulation</artifactId>
-  <properties>
-    <!-- Takes minutes: docs/testing.md has the command. -->
-    <excludedGroups>growth</excludedGroups>
-  </properties>
   <dependencies>
     <dependency><groupId>io.trijet</groupId><artifactId>shard</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId></dependency>

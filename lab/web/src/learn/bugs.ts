@@ -62,7 +62,7 @@ export const BUGS: readonly BugMission[] = [
     places: [
       { path: 'core/replication/src/main/java/io/trijet/replication/detector/FailureDetector.java', what: 'decides from missing heartbeats that a node is down' },
       { path: 'node/watchdog/src/main/java/io/trijet/watchdog/Watchdog.java', what: 'kills a hung node, so that its connections break and clients notice' },
-      { path: 'testing/harness/src/main/java/io/trijet/harness/bug/Hang.java', what: 'how the node is made to hang (SIGSTOP)' },
+      { path: 'testing/harness/src/main/java/io/trijet/harness/fault/ProcessFaults.java', what: 'how the node is made to hang (SIGSTOP)' },
     ],
     papers: [{ ...GRAY_FAILURE, section: '', says: 'a component that fails looks different to different observers' }],
   },

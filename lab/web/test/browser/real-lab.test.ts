@@ -9,6 +9,7 @@ import { RealLab } from './RealLab';
  * cluster: healthy. With TRIJET_LAB they run on that lab (`TRIJET_LAB=http://localhost:8070 lab/web/test/run`).
  */
 const GIVEN = process.env['TRIJET_LAB'];
+const IS_SHORT = (process.env['TRIJET_SHORT'] ?? '') !== '';
 const PATIENCE = 60_000;
 const LIMIT = 3 * PATIENCE;
 
@@ -71,14 +72,6 @@ async function send(messages: number): Promise<void> {
   await page.getByRole('button', { name: /^Send / }).click();
 }
 
-/** What the page says when these messages have been sent. */
-async function resultOfSending(messages: number): Promise<string> {
-  const answered = page.waitForResponse((answer) => answer.request().method() === 'POST' && answer.url().endsWith('/v1/messages'));
-  await send(messages);
-  const { acknowledged } = (await (await answered).json()) as { acknowledged: number };
-  return (await page.getByText(`Sent last: ${acknowledged} of ${messages} acknowledged`).textContent())!;
-}
-
 describe('on a real cluster', () => {
   test('messages are acknowledged, and counted', async () => {
     await untilHealthy();
@@ -97,7 +90,7 @@ describe('on a real cluster', () => {
     await view('Overview');
   }, LIMIT);
 
-  test('a leader is killed, another is shown as leader, and the killed one comes back', async () => {
+  test.skipIf(IS_SHORT)('a leader is killed, another is shown as leader, and the killed one comes back', async () => {
     const led = await lead();
     const { node } = led;
     await press(`Kill ${node}`);
@@ -109,7 +102,7 @@ describe('on a real cluster', () => {
     await untilHealthy();
   }, LIMIT);
 
-  test('a leader that hangs is silent, not shown as leader, and shows its age', async () => {
+  test.skipIf(IS_SHORT)('a leader that hangs is silent, not shown as leader, and shows its age', async () => {
     const led = await lead();
     const { group, node } = led;
     await press(`Pause ${node}`);
@@ -120,7 +113,7 @@ describe('on a real cluster', () => {
     await untilHealthy();
   }, LIMIT);
 
-  test('a leader that is cut off is replaced, and the fault is told until it is healed', async () => {
+  test.skipIf(IS_SHORT)('a leader that is cut off is replaced, and the fault is told until it is healed', async () => {
     const led = await lead();
     const { node } = led;
     await press(`Isolate ${node}`);
@@ -132,7 +125,7 @@ describe('on a real cluster', () => {
     await untilHealthy();
   }, LIMIT);
 
-  test('without two of three nobody leads and no send is acknowledged; with two again they are', async () => {
+  test.skipIf(IS_SHORT)('without two of three nobody leads and no send is acknowledged; with two again they are', async () => {
     await press('Stop traffic');
     for (const node of ['n0', 'n1']) {
       await press(`Kill ${node}`);
@@ -145,11 +138,11 @@ describe('on a real cluster', () => {
     await picture(page, 'real-no-majority');
     for (const node of ['n0', 'n1']) await press(`Start ${node}`);
     await untilHealthy();
-    // The client waits 3 s for an answer: nodes that have just started on a busy machine may take longer for their first ones.
-    await expect.poll(() => resultOfSending(100), { timeout: PATIENCE }).toMatch(/^Sent last: 100 of 100 acknowledged/);
+    await send(100);
+    await page.getByText(/Sent last: 100 of 100 acknowledged/).waitFor();
   }, LIMIT);
 
-  test.each(['An election', 'A log is cut on rejoin', 'Why two of three'])('the mission "%s" is run through', async (title) => {
+  test.skipIf(IS_SHORT).each(['An election', 'A log is cut on rejoin', 'Why two of three'])('the mission "%s" is run through', async (title) => {
     await view('Learn');
     await page.getByRole('navigation', { name: 'Missions' }).getByRole('button', { name: title }).click();
     const mission = page.getByRole('region', { name: title });
@@ -178,7 +171,7 @@ describe('on a real cluster', () => {
     await picture(page, 'real-verified');
   }, LIMIT);
 
-  test('the timeline has who led when', async () => {
+  test.skipIf(IS_SHORT)('the timeline has who led when', async () => {
     await view('Timeline');
     await page.getByRole('option').first().waitFor();
     expect(await page.locator('.lanes .leadership').count()).toBeGreaterThan(3);
@@ -187,7 +180,7 @@ describe('on a real cluster', () => {
     expect(found).toEqual([]);
   }, LIMIT);
 
-  test.skipIf(GIVEN !== undefined)('when the lab ends, the page says since when it knows nothing', async () => {
+  test.skipIf(IS_SHORT || GIVEN !== undefined)('when the lab ends, the page says since when it knows nothing', async () => {
     await own!.stop();
     await page.getByText(/no answer from the lab since \d\d:\d\d:\d\d/).waitFor();
     expect(await page.locator('.matrix .leader-mark').count()).toBe(0);

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Five nodes, of which three keep each broker name but the first.
@@ -283,6 +284,7 @@ final class CopiesTest {
     }
 
     @Test
+    @Tag("long")
     void a_removal_ends_without_its_operator_once_nobody_needs_the_votes() {
         cluster.start();
         keepThreeCopies();

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Five nodes with three broker names and three copies get more names by themselves.
@@ -28,6 +29,7 @@ final class ShardGrowthTest {
     }
 
     @Test
+    @Tag("long")
     void each_node_leads_one_and_all_keep_equally_many_although_the_node_that_decides_dies() {
         cluster.opener = ReplicationFactory::open;
         cluster.start();

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -70,6 +71,7 @@ final class ExplorerTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void nothing_that_happens_round_by_round_breaks_a_promise(Beginning beginning) {
         explore(beginning.actions(), Situation.Bounds.ofThree(3, 3, 2, true), 2 * STATES);
         assertThat(committedMost).as("records committed in the explored states").isPositive();

@@ -3,34 +3,39 @@ package io.trijet.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Long random histories. `-Dwalk.seeds=…` for more of them; a failure names its seed, which is all it takes to
 /// see it again: `-Dwalk.first=<seed> -Dwalk.seeds=1`.
 final class WalkTest {
     private static final int SEEDS = Integer.getInteger("walk.seeds", 25);
+    private static final int FEW_SEEDS = 3;
     private static final int FIRST = Integer.getInteger("walk.first", 1);
     private static final int STEPS = 10_000;
 
-    @Test
-    void whatever_happens_to_three_members_nothing_is_lost_and_they_agree_in_the_end() {
-        walk(3, 3);
+    @ParameterizedTest
+    @CsvSource({"3, 3", "5, 5", "5, 3", "4, 1"})
+    void whatever_happens_nothing_is_lost_and_the_members_agree_in_the_end(int members, int voters) {
+        walk(members, voters, FEW_SEEDS);
     }
 
-    @Test
-    void whatever_happens_to_five_members_nothing_is_lost_and_they_agree_in_the_end() {
-        walk(5, 5);
+    /// Where not all members vote at first, the voters change.
+    @ParameterizedTest
+    @CsvSource({"3, 3", "5, 5", "5, 3", "4, 1"})
+    @Tag("long")
+    void that_holds_in_many_histories(int members, int voters) {
+        var deeds = walk(members, voters, SEEDS);
+        assertThat(deeds.transfers()).isPositive();
+        assertThat(deeds.confirmed()).isPositive();
+        assertThat(deeds.refused()).isPositive();
+        if (voters < members) assertThat(deeds.changes()).isGreaterThan(5 * SEEDS);
     }
 
-    @Test
-    void whatever_happens_while_the_voters_change_nothing_is_lost_and_they_agree_in_the_end() {
-        assertThat(walk(5, 3).changes()).isGreaterThan(5 * SEEDS);
-        assertThat(walk(4, 1).changes()).isGreaterThan(5 * SEEDS);
-    }
-
-    private static Walk.Deeds walk(int members, int voters) {
+    private static Walk.Deeds walk(int members, int voters, int seeds) {
         var sum = new Walk.Deeds(0, 0, 0, 0, 0, 0);
-        for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        for (int seed = FIRST; seed < FIRST + seeds; seed++) {
             try {
                 sum = sum.plus(new Walk(seed, members, voters).run(STEPS));
             } catch (AssertionError | RuntimeException e) {
@@ -38,12 +43,10 @@ final class WalkTest {
                         members + " members, " + voters + " voters, seed " + seed + ": " + e.getMessage(), e);
             }
         }
-        System.out.println(members + " members, " + voters + " voters, " + SEEDS + " seeds: " + sum);
-        assertThat(sum.elections()).isGreaterThan(SEEDS);
-        assertThat(sum.committed()).isGreaterThan(10 * SEEDS);
-        assertThat(sum.transfers()).isPositive();
-        assertThat(sum.confirmed()).isPositive();
-        assertThat(sum.refused()).isPositive();
+        System.out.println(members + " members, " + voters + " voters, " + seeds + " seeds: " + sum);
+        assertThat(sum.elections()).isGreaterThan(seeds);
+        assertThat(sum.committed()).isGreaterThan(10 * seeds);
+
         return sum;
     }
 }

@@ -2,7 +2,7 @@
 /// Interfaces to everything outside a node's own logic: time, threads, disk, network, randomness and metrics.
 ///
 /// Read `Environment` first, then `Lane` (a serial executor), `Disk`, `Network` and `Connection`.
-/// `server.real` implements them for production, `world` for simulation. Code that uses them cannot tell
+/// `runtime` implements them for production, `world` for simulation. Code that uses them cannot tell
 /// which, and must not ask. Both kinds of lane share `YieldedTasks`.
 @NullMarked
 package io.trijet.environment;

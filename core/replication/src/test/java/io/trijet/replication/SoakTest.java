@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.world.LinkQuality;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,7 @@ final class SoakTest {
     @EnumSource(
             value = ReplicationMode.class,
             names = {"ASYNC", "SYNC", "RAFT"})
+    @Tag("long")
     void nothing_acknowledged_is_lost_on_a_bad_network(ReplicationMode mode) {
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) new Run(seed, mode, 3, FlushMode.SYNC).calm();
     }
@@ -59,6 +61,7 @@ final class SoakTest {
     }
 
     @Test
+    @Tag("long")
     void members_agree_after_they_gave_up_their_copies_and_got_them_again() {
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
             var run = new Run(ReplicatedShard.growing(7000 + seed, 1 + 2 * (seed % 2), 5), true);

@@ -32,8 +32,9 @@ final class BundleTest {
     @Test
     void the_bundle_was_built_from_the_present_sources() throws Exception {
         assertThat(resource("sources.sha256").strip())
-                .as("the dashboard's sources in web/ have changed since its bundle was built: run lab/web/build and commit"
-                        + " what it writes")
+                .as(
+                        "the dashboard's sources in lab/web have changed since its bundle was built: run lab/web/build and commit"
+                                + " what it writes")
                 .isEqualTo(hash(web()));
     }
 

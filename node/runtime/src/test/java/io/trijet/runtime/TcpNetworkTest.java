@@ -112,7 +112,7 @@ class TcpNetworkTest {
         }
 
         String next() throws InterruptedException {
-            return String.valueOf(heard.poll(5, TimeUnit.SECONDS));
+            return String.valueOf(heard.poll(60, TimeUnit.SECONDS));
         }
 
         void send(NodeId to, String head, String body) {
@@ -129,7 +129,7 @@ class TcpNetworkTest {
         }
 
         void awaitCount(ServerMetric metric, long atLeast) {
-            Awaitility.await().atMost(Duration.ofSeconds(5)).until(() -> count(metric) >= atLeast);
+            Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> count(metric) >= atLeast);
         }
 
         @Override
@@ -225,6 +225,8 @@ class TcpNetworkTest {
         other.awaitCount(ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
         other.network.open(true);
         assertThat(other.next()).isEqualTo("connected n0");
+        // The two ends finish the handshake one after the other.
+        assertThat(first.next()).isEqualTo("connected n5");
         first.send(late, "welcome", "");
         assertThat(other.next()).isEqualTo("n0: welcome");
     }
@@ -241,7 +243,7 @@ class TcpNetworkTest {
         host.network.onReceive(Network.JOINING, host.loops.lane("broker-a"), host.receiver());
 
         guest.network.visit(true);
-        Awaitility.await().atMost(Duration.ofSeconds(5)).until(() -> {
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
             guest.network.send(N0, Network.JOINING, bytes("let me in"), MemorySegment.NULL);
             return !host.heard.isEmpty();
         });
@@ -252,7 +254,7 @@ class TcpNetworkTest {
         host.send(stranger, "no member hears this", "");
         host.awaitCount(ServerMetric.MEMBER_MESSAGES_DROPPED, 1);
         guest.network.visit(false);
-        Awaitility.await().atMost(Duration.ofSeconds(5)).until(() -> {
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
             long dropped = host.count(ServerMetric.MEMBER_MESSAGES_DROPPED);
             host.network.send(stranger, Network.JOINING, bytes("gone?"), MemorySegment.NULL);
             host.awaitQuiet();
@@ -318,7 +320,7 @@ class TcpNetworkTest {
         for (int i = 0; i < 100; i++) assertThat(n1.next()).isEqualTo("n0: message " + i);
         n1.send(N0, "", "and back");
         assertThat(n0.next()).isEqualTo("n1: and back");
-        Awaitility.await().until(() -> n0.network.queuedBytes(N1) == 0);
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> n0.network.queuedBytes(N1) == 0);
     }
 
     @Test

@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
 /// failure.
 @Command(
         name = "server",
+        header = "Run one node in the foreground",
         description = "Runs one node in the foreground.",
         mixinStandardHelpOptions = true,
         footer = {

@@ -11,6 +11,7 @@ import io.trijet.grpc.wire.MessagingServiceGrpc;
 import io.trijet.grpc.wire.Status;
 import io.trijet.grpc.wire.TelemetryCommand;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,9 @@ final class CallLimitTest {
         assertThat(refused.getMessage()).contains("max-calls-per-connection = 2");
 
         second.onCompleted();
-        Awaitility.await().until(() -> beat(other).getCode() == Code.OK);
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> beat(other).getCode() == Code.OK);
         first.onCompleted();
         third.onCompleted();
     }

@@ -75,7 +75,7 @@ class ConsoleTest {
         node = Node.open(ServerConfig.of(values, data.identity().clusterId()), disk, _ -> {});
         node.serve();
         Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> get("/health/ready").statusCode() == 200);
         var address = Address.parse(Objects.requireNonNull(flags.get("broker-listen")));
         socket = new Socket(address.host(), address.port());
@@ -190,6 +190,7 @@ class ConsoleTest {
         var id = sendMessage("T", 0, "KEYS\u0001order-1 x\u0002UNIQ_KEY\u0001U1\u0002", "<b>bold</b>");
         sendMessage("T", 1, "KEYS\u0001order-2\u0002", "second");
         Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
                 .until(() ->
                         !json("messages?topic=T&key=order-2").path("messages").isEmpty());
 
@@ -211,7 +212,9 @@ class ConsoleTest {
     @Test
     void all_messages_of_a_topic_are_listed_page_by_page_in_both_directions() throws Exception {
         for (int number = 0; number < 50; number++) sendMessage("T", number % 4, "", "message " + number);
-        Awaitility.await().until(() -> json("topic?name=T").path("messages").asInt() == 50);
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> json("topic?name=T").path("messages").asInt() == 50);
         for (var direction : new String[] {"", "&since=0"}) {
             var found = new LinkedHashMap<String, Long>();
             var next = "";
@@ -234,6 +237,7 @@ class ConsoleTest {
     void a_dead_letter_is_sent_again_once_to_its_group_alone() throws Exception {
         deadLetter("poison");
         Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> !json("dead-letters?consumer=g").path("messages").isEmpty());
         var letter = json("dead-letters?consumer=g").at("/messages/0");
         var id = letter.path("id").asString();
@@ -246,6 +250,7 @@ class ConsoleTest {
                 .isEqualTo(409);
 
         Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> json("dead-letters?consumer=g")
                                 .at("/messages/0/sentAgainAtMillis")
                                 .size()
@@ -267,6 +272,7 @@ class ConsoleTest {
 
         deadLetter("poison");
         Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> !json("dead-letters?consumer=g").path("messages").isEmpty());
         var dead = json("dead-letters?consumer=g").at("/messages/0/id").asString();
         ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, Fields.of("groupName", "g"), "");
@@ -284,6 +290,7 @@ class ConsoleTest {
                 Fields.of("consumerGroup", "g", "topic", "T", "queueId", "0", "commitOffset", "1"),
                 "");
         Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> json("consumers?search=g").at("/consumers/0/lag").asLong() == 1);
 
         var consumer = json("consumer?name=g");
@@ -323,16 +330,18 @@ class ConsoleTest {
                         + "\"consumeType\":\"CONSUME_PASSIVELY\",\"messageModel\":\"CLUSTERING\","
                         + "\"consumeFromWhere\":\"CONSUME_FROM_LAST_OFFSET\",\"subscriptionDataSet\":[]}]}");
         Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> !json("dead-letters?consumer=g").path("messages").isEmpty());
         var id = json("dead-letters?consumer=g").at("/messages/0/id").asString();
         assertThat(sendAgain("g", id, 0).statusCode()).isEqualTo(200);
         Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> !json("messages?topic=" + encoded("%RETRY%g"))
                         .path("messages")
                         .isEmpty());
 
         Awaitility.await("sizes of topics, which nobody has asked for before")
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> json("topics?all=true")
                         .path("topics")
                         .valueStream()

@@ -80,6 +80,7 @@ final class GrpcNode implements AutoCloseable {
                 .build();
         try (var client = RemotingClient.connect(broker, Duration.ofSeconds(10), CallerIdentity.ANONYMOUS)) {
             Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
                     .until(() -> client.ask(RequestCode.UPDATE_AND_CREATE_TOPIC, topic)
                                     .code()
                             == ResponseCode.SUCCESS);

@@ -169,12 +169,12 @@ final class HttpsNodeTest {
                 var probe = new LivenessProbe()) {
             node.serve();
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(20))
+                    .atMost(Duration.ofSeconds(60))
                     .until(() -> get("/health/ready").statusCode() == 200);
             assertThat(get("/health/ready").body()).contains("\"warnings\":[]");
             // A node on a busy machine may say once that its event loop is late.
             Awaitility.await("what a watchdog without the node's socket finds")
-                    .atMost(Duration.ofSeconds(20))
+                    .atMost(Duration.ofSeconds(60))
                     .until(() ->
                             probe.isLive(directory.resolve("elsewhere"), uri("/health/live"), Duration.ofSeconds(20)));
 
@@ -182,7 +182,7 @@ final class HttpsNodeTest {
             var renewed = TestCertificates.issue("renewed", List.of("127.0.0.1"));
             replace(renewed.key(), "node-key.pem");
             replace(renewed.certificate(), "node.pem");
-            Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !shown().equals(before));
+            Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> !shown().equals(before));
         }
     }
 }

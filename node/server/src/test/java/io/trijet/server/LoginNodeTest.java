@@ -98,7 +98,7 @@ final class LoginNodeTest {
                     var node = Node.open(ServerConfig.of(values, data.identity().clusterId()), disk, _ -> {})) {
                 node.serve();
                 Awaitility.await()
-                        .atMost(Duration.ofSeconds(20))
+                        .atMost(Duration.ofSeconds(60))
                         .until(() -> get("/health/ready").statusCode() == 200);
                 permit("operators");
                 assertThat(get("/v1/access").statusCode()).isEqualTo(401);

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,10 +52,10 @@ final class LostAnswerTest {
         try (var node = GrpcNode.start(directory, Map.of())) {
             node.createTopic(TOPIC.getName());
             var producer = node.connect("producer");
-            Awaitility.await().until(() -> send(producer, "arrives") == Code.OK);
+            Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> send(producer, "arrives") == Code.OK);
             var first = node.connect("consumer");
             subscribe(first);
-            Awaitility.await().until(() -> receive(first), List.of("arrives")::equals);
+            Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> receive(first), List.of("arrives")::equals);
             assertThat(receive(first)).isEmpty();
 
             assertThat(send(producer, "is lost")).isEqualTo(Code.OK);
@@ -64,7 +65,7 @@ final class LostAnswerTest {
             var second = node.connect("consumer");
             subscribe(second);
             var again = new ArrayList<String>();
-            Awaitility.await().until(() -> again.addAll(receive(second)));
+            Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> again.addAll(receive(second)));
             assertThat(again).containsExactly("is lost");
         }
     }

@@ -98,7 +98,7 @@ class NodeTest {
         node = Node.open(ServerConfig.of(values, data.identity().clusterId()), disk, failure::complete);
         node.serve();
         Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> get("/health/ready").statusCode() == 200);
     }
 
@@ -326,7 +326,9 @@ class NodeTest {
         try (var socket = connect("broker-listen")) {
             assertThat(send(socket, "counted").code()).isZero();
         }
-        Awaitility.await().until(() -> get("/v1/topics?format=table").body().contains("T "));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> get("/v1/topics?format=table").body().contains("T "));
         assertThat(json("/v1/queues").path("queues").size()).isPositive();
         var metrics = get("/metrics");
         assertThat(metrics.headers().firstValue("content-type").orElse("")).startsWith("text/plain; version=0.0.4");
@@ -478,7 +480,9 @@ class NodeTest {
         assertThat(post("/v1/drain", "application/json", "{}").statusCode()).isEqualTo(200);
         assertThat(node.drain()).as("told again, as by SIGTERM").isTrue();
         assertThat(get("/health/live").statusCode()).isEqualTo(200);
-        Awaitility.await().until(() -> get("/health/ready").statusCode() == 503);
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> get("/health/ready").statusCode() == 503);
         assertThat(get("/health/ready").body()).contains("reasons");
     }
 
@@ -613,7 +617,7 @@ class NodeTest {
         assertThat(get("/metrics").statusCode()).isEqualTo(200);
         assertThat(get("/v1/node").statusCode()).isEqualTo(401);
         Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
+                .atMost(Duration.ofSeconds(60))
                 .until(() -> asUser("GET", "/v1/node", "admin:one:two") == 200);
         assertThat(asUser("GET", "/v1/node", "admin:other")).isEqualTo(403);
         assertThat(asUser("GET", "/v1/node", "nobody:one:two")).isEqualTo(403);

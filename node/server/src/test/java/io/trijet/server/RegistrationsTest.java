@@ -36,6 +36,7 @@ import javax.net.ServerSocketFactory;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -148,6 +149,7 @@ final class RegistrationsTest {
     }
 
     @Test
+    @Tag("long")
     void a_name_server_that_forgot_the_broker_is_told_again() throws Exception {
         start();
         awaitRegistered();

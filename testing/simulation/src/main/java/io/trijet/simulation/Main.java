@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
 /// repeats them.
 @Command(
         name = "sim",
+        header = "Run the simulator",
         mixinStandardHelpOptions = true,
         description =
                 "Runs a whole cluster in virtual time from random seeds, injects faults, and checks every guarantee.",

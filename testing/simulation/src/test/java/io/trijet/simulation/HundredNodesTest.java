@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// One node grows to 100 whole nodes without load, which watch each other and tell routes.
-@Tag("growth")
+@Tag("long")
 final class HundredNodesTest {
     private static final int NODES = 100;
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,6 +32,7 @@ final class SimulationRunTest {
 
     @ParameterizedTest
     @EnumSource(ReplicationMode.class)
+    @Tag("long")
     void a_few_seeds_of_each_mode_keep_every_promise(ReplicationMode mode) {
         for (long seed = 1; seed <= 10; seed++) {
             var result = SimulationRun.of(seed, RunOptions.of(Optional.of(mode), FAULT_NANOS));

@@ -13,6 +13,7 @@ import io.trijet.shard.BrokerMetric;
 import io.trijet.storage.Retention;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -63,6 +64,7 @@ final class AgeOfMessagesTest {
     }
 
     @Test
+    @Tag("long")
     void a_leader_that_starts_with_its_clock_ahead_deletes_nothing_fresh() {
         var world = keeping(ReplicationMode.RAFT, 3, Duration.ofHours(1));
         world.world.runFor(120 * SECOND);

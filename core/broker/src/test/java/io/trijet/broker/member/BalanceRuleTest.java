@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Balance and room against a model of disks: each has the copies of a list, and nothing else.
@@ -102,6 +103,7 @@ final class BalanceRuleTest {
     }
 
     @Test
+    @Tag("long")
     void steps_end_fill_no_disk_and_keep_copies_in_different_racks() {
         int moved = 0;
         for (long seed = 0; seed < 300; seed++) {

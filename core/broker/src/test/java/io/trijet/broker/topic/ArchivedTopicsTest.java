@@ -24,6 +24,7 @@ import io.trijet.world.SimulatedArchive;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A topic that is kept for a month, on nodes that keep an hour of log and as little of the topic as they can: an
@@ -138,6 +139,7 @@ final class ArchivedTopicsTest {
     }
 
     @Test
+    @Tag("long")
     void while_the_archive_is_down_messages_stay_and_whoever_wants_archived_ones_is_told() {
         archive(3);
         int objects = archive.names().size();
@@ -159,6 +161,7 @@ final class ArchivedTopicsTest {
     }
 
     @Test
+    @Tag("long")
     void what_is_too_old_is_deleted_from_the_archive_after_the_grace_period_whoever_leads() {
         archive(4);
         var objects = archive.names();
@@ -176,6 +179,7 @@ final class ArchivedTopicsTest {
     }
 
     @Test
+    @Tag("long")
     void a_deletion_that_fails_is_repeated() {
         archive(3);
         pass(Duration.ofDays(31));
@@ -203,6 +207,7 @@ final class ArchivedTopicsTest {
     }
 
     @Test
+    @Tag("long")
     void attempts_to_store_one_file_share_one_object() {
         archive(3);
         archive.breakDown(Long.MAX_VALUE / 4);
@@ -231,6 +236,7 @@ final class ArchivedTopicsTest {
     }
 
     @Test
+    @Tag("long")
     void objects_of_attempts_that_failed_are_deleted() {
         archive(3);
         archive.wearOut(50_000_000, 1);

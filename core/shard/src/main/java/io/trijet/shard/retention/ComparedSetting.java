@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.retention;
 
+import io.trijet.protocol.text.Units;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.LiveSettings;
 import io.trijet.shard.config.NodeConfig.Settings;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -33,21 +33,6 @@ public enum ComparedSetting {
         BYTES,
         COUNT
     }
-
-    private record Suffix(String text, long factor) {}
-
-    private static final List<Suffix> TIMES = List.of(
-            new Suffix("d", 86_400_000),
-            new Suffix("h", 3_600_000),
-            new Suffix("m", 60_000),
-            new Suffix("s", 1_000),
-            new Suffix("ms", 1));
-    private static final List<Suffix> SIZES = List.of(
-            new Suffix("TiB", 1L << 40),
-            new Suffix("GiB", 1L << 30),
-            new Suffix("MiB", 1L << 20),
-            new Suffix("KiB", 1L << 10),
-            new Suffix("", 1));
 
     private final String key;
     private final Unit unit;
@@ -88,17 +73,9 @@ public enum ComparedSetting {
     /// Formats a value as the configuration file accepts it.
     public String format(long amount) {
         return switch (unit) {
-            case MILLIS -> format(amount, TIMES);
-            case BYTES -> format(amount, SIZES);
+            case MILLIS -> Units.MILLIS.format(amount);
+            case BYTES -> Units.BYTES.format(amount);
             case COUNT -> Long.toString(amount);
         };
-    }
-
-    private static String format(long amount, List<Suffix> suffixes) {
-        var suffix = suffixes.stream()
-                .filter(each -> amount % each.factor == 0)
-                .findFirst()
-                .orElseThrow();
-        return amount / suffix.factor + suffix.text;
     }
 }

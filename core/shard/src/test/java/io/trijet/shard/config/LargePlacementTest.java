@@ -10,6 +10,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Placement alone, day by day over five years. A cluster in ten racks grows to 500 nodes, with a shard for each,
@@ -38,6 +39,7 @@ final class LargePlacementTest {
     }
 
     @Test
+    @Tag("long")
     void every_change_leaves_copies_in_three_racks_and_evenly_spread_and_moves_few() {
         for (int i = 0; i < RACKS; i++) buy();
         placement = placement.fittedTo(nodes, racks);

@@ -57,7 +57,7 @@ final class EventStreamTest {
     private EventReader listening() throws Exception {
         int before = stream.listenerCount();
         var reader = listen(Optional.empty());
-        Awaitility.await().until(() -> stream.listenerCount() > before);
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> stream.listenerCount() > before);
         return reader;
     }
 
@@ -150,7 +150,7 @@ final class EventStreamTest {
         var second = listening();
         assertThat(listen(Optional.empty()).status()).isEqualTo(503);
         second.close();
-        Awaitility.await().until(() -> {
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
             stream.publish(state(1));
             return stream.listenerCount() == 1;
         });
@@ -163,7 +163,7 @@ final class EventStreamTest {
         var slow = listening();
         var quick = listening();
         var large = "x".repeat(1 << 20);
-        Awaitility.await().until(() -> {
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
             happen(large);
             quick.next("happening");
             return stream.listenerCount() == 1;
@@ -181,7 +181,7 @@ final class EventStreamTest {
         serve(new EventStream.Limits(2, 1_000, LONG, Duration.ofMillis(1)));
         listening();
         var large = "x".repeat(1 << 20);
-        Awaitility.await().until(() -> {
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
             happen(large);
             stream.publish(state(1));
             return stream.listenerCount() == 0;

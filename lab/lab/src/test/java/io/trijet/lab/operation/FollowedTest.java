@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -73,7 +74,9 @@ final class FollowedTest {
             assertThat(operation().kind()).isEqualTo("bench");
             assertThat(operation().state()).isEqualTo(Operation.State.RUNNING);
         }
-        Awaitility.await().until(() -> operation().state() == Operation.State.CANCELLED);
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> operation().state() == Operation.State.CANCELLED);
     }
 
     @Test

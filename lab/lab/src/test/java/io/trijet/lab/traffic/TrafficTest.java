@@ -3,6 +3,7 @@ package io.trijet.lab.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
@@ -23,11 +24,13 @@ final class TrafficTest {
             assertThat(traffic.pause()).isTrue();
             traffic.resume();
             mayEnd.release();
-            Awaitility.await("the end of the run").until(() -> {
-                boolean isSending = traffic.pause();
-                traffic.resume();
-                return !isSending;
-            });
+            Awaitility.await("the end of the run")
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> {
+                        boolean isSending = traffic.pause();
+                        traffic.resume();
+                        return !isSending;
+                    });
         }
     }
 

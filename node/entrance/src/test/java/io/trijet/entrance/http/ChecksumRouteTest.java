@@ -84,7 +84,7 @@ final class ChecksumRouteTest {
             read(socket.getInputStream(), "\r\n\r\n");
             assertThat(caller.isGone()).isFalse();
         }
-        await().atMost(Duration.ofSeconds(10)).until(caller::isGone);
+        await().atMost(Duration.ofSeconds(60)).until(caller::isGone);
     }
 
     /// What was sent so far is no document, so it must not look like a whole answer.

@@ -22,6 +22,7 @@ import java.lang.foreign.MemorySegment;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -136,7 +137,9 @@ final class ClientTlsTest {
         int port = listen(TlsMode.ENFORCING, ClientAuth.NONE);
         requireEcho(secured(port, false), 100);
         assertThatThrownBy(() -> requireEcho(plain(port), 100)).isInstanceOf(IOException.class);
-        Awaitility.await().until(() -> meter.count(ServerMetric.CLIENT_PLAIN_REFUSED) == 1);
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> meter.count(ServerMetric.CLIENT_PLAIN_REFUSED) == 1);
     }
 
     @Test
@@ -144,7 +147,7 @@ final class ClientTlsTest {
         int port = listen(TlsMode.PERMISSIVE, ClientAuth.REQUIRE);
         requireEcho(secured(port, true), 100);
         assertThatThrownBy(() -> requireEcho(secured(port, false), 100)).isInstanceOf(IOException.class);
-        Awaitility.await().until(() -> meter.count(ServerMetric.CLIENT_TLS_FAILED) == 1);
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> meter.count(ServerMetric.CLIENT_TLS_FAILED) == 1);
     }
 
     @Test

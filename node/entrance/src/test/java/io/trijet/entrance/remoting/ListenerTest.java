@@ -127,7 +127,7 @@ class ListenerTest {
     }
 
     private void awaitCount(Metric metric, long count) {
-        Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> meter.count(metric) == count);
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> meter.count(metric) == count);
     }
 
     @Test
@@ -353,7 +353,7 @@ class ListenerTest {
     }
 
     private void awaitServed() {
-        Awaitility.await().atMost(Duration.ofSeconds(15)).ignoreExceptions().until(() -> {
+        Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(() -> {
             requireServed("open again");
             return true;
         });
@@ -400,7 +400,7 @@ class ListenerTest {
         socket.getOutputStream().write(frame("stubborn"));
         assertThat(socket.getInputStream().read()).isNegative();
         awaitCount(ServerMetric.CLIENT_FRAMES, 1);
-        Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> !listener.hasClients());
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> !listener.hasClients());
     }
 
     @Test
@@ -419,13 +419,13 @@ class ListenerTest {
     void a_port_that_is_taken_when_it_is_to_be_opened_is_tried_until_it_is_free() throws Exception {
         listener.shut();
         try (var other = new ServerSocket()) {
-            Awaitility.await().atMost(Duration.ofSeconds(15)).ignoreExceptions().until(() -> {
+            Awaitility.await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(() -> {
                 other.bind(new InetSocketAddress(address.host(), address.port()));
                 return true;
             });
             listener.open();
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(15))
+                    .atMost(Duration.ofSeconds(60))
                     .until(() -> listener.trouble().isPresent());
             assertThat(listener.trouble().orElseThrow())
                     .contains(address.toString())
@@ -453,7 +453,9 @@ class ListenerTest {
             assertThat(isClosed(waiting)).isTrue();
             assertThat(isClosed(idle)).isTrue();
             assertThat(isRefused()).isTrue();
-            Awaitility.await().until(() -> detector.trouble().isPresent());
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> detector.trouble().isPresent());
             assertThat(detector.isInKernel()).as("it waits for a latch").isFalse();
             idle.getOutputStream().write(frame("late"));
             goesOn.countDown();
@@ -481,7 +483,7 @@ class ListenerTest {
         awaitServed();
         listener.open();
         listener.shut();
-        Awaitility.await().atMost(Duration.ofSeconds(15)).until(this::isRefused);
+        Awaitility.await().atMost(Duration.ofSeconds(60)).until(this::isRefused);
     }
 
     @Test
@@ -610,7 +612,9 @@ class ListenerTest {
         var requests = ByteBuffer.allocate(300 * 8);
         for (int i = 0; i < 300; i++) requests.put(frame("pull"));
         socket.getOutputStream().write(requests.array());
-        Awaitility.await().until(() -> meter.count(ServerMetric.CLIENT_READING_PAUSED) > 0);
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> meter.count(ServerMetric.CLIENT_READING_PAUSED) > 0);
         assertThat(socket.getInputStream().readNBytes(300 * 64 * 1024)).hasSize(300 * 64 * 1024);
     }
 

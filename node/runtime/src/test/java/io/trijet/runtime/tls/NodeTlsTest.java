@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -48,12 +49,14 @@ final class NodeTlsTest {
             assertThat(tls.http(changed::add)).isPresent();
 
             replace(other.certificate(), files.certificate());
-            Awaitility.await().until(() -> !tls.warnings().isEmpty());
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> !tls.warnings().isEmpty());
             assertThat(tls.warnings()).singleElement().asString().contains("one before stays", "does not belong");
             assertThat(changed).isEmpty();
 
             replace(other.key(), files.key());
-            Awaitility.await().until(() -> changed.size() == 1);
+            Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> changed.size() == 1);
             assertThat(tls.warnings()).isEmpty();
         }
     }

@@ -31,7 +31,8 @@ record Checkout(Path directory, Path tools) {
 
     private static final String MAVEN = """
             #!/bin/sh
-            echo built >>"$(dirname "$0")/builds"
+            echo "$*" >>"$(dirname "$0")/builds"
+            echo '[INFO] Building storage 7.8.9     [3/21]'
             for module in server tools harness lab simulation; do
               mkdir -p node/$module/target
               echo $module >node/$module/target/$module-7.8.9.jar
@@ -43,11 +44,15 @@ record Checkout(Path directory, Path tools) {
         var checkout = new Checkout(temporary.resolve("a checkout"), temporary.resolve("tools"));
         Files.createDirectories(checkout.directory.resolve("node/server/src/main/java"));
         Files.createDirectories(checkout.jdk().resolve("bin"));
-        Files.createDirectories(checkout.directory.resolve("package"));
-        for (var script : List.of("trijet", "package/jvm.sh"))
+        Files.createDirectories(checkout.directory.resolve("package/launcher"));
+        for (var script : List.of(
+                "trijet", "package/jvm.sh", "package/commands", "package/launcher/build.sh", "package/launcher/train"))
             Files.copy(SourceTree.root().resolve(script), checkout.directory.resolve(script));
-        for (var pom : List.of("pom.xml", "node/server/pom.xml"))
-            Files.writeString(checkout.directory.resolve(pom), "<revision>7.8.9</revision>");
+        Files.writeString(checkout.directory.resolve("pom.xml"), "<revision>7.8.9</revision>");
+        for (var module : List.of("server", "tools", "harness", "lab", "simulation"))
+            Files.createFile(
+                    Files.createDirectories(checkout.directory.resolve("node").resolve(module))
+                            .resolve("pom.xml"));
         checkout.release("25.0.1");
         program(checkout.jdk().resolve("bin/java"), JAVA);
         program(checkout.jdk().resolve("bin/javac"), "#!/bin/sh\n");

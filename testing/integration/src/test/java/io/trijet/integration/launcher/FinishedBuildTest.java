@@ -50,11 +50,45 @@ final class FinishedBuildTest {
     }
 
     @Test
-    void an_updated_jdk_runs_the_same_build_and_is_rehearsed_with_once() throws Exception {
+    void an_updated_jdk_runs_the_same_build_and_is_trained_with_once() throws Exception {
+        assertThat(checkout.run("build").output()).contains("training");
         checkout.release("25.0.2");
-        assertThat(checkout.run("server").output()).doesNotContain("building", "rehearsing");
-        assertThat(checkout.run("up").output()).contains("rehearsing").doesNotContain("building");
-        assertThat(checkout.run("up").output()).doesNotContain("rehearsing");
+
+        assertThat(checkout.run("server").output()).doesNotContain("building", "training");
+        assertThat(checkout.run("build").output()).contains("training").doesNotContain("building");
+        assertThat(checkout.run("build").output()).doesNotContain("training");
+    }
+
+    @Test
+    void a_start_waits_for_no_training_and_a_measurement_does() throws Exception {
+        assertThat(checkout.run("up").output()).doesNotContain("training").contains("after ./trijet build");
+        assertThat(checkout.run("bench", "--help").output()).doesNotContain("training");
+
+        assertThat(checkout.run("bench").output()).contains("training");
+        assertThat(checkout.run("up").output()).doesNotContain("after ./trijet build");
+    }
+
+    @Test
+    void the_simulator_is_built_when_it_is_asked_for_and_the_build_says_how_far_it_is() throws Exception {
+        assertThat(checkout.run("sim").output()).contains("module 3 of 21, storage", "simulation.args");
+        checkout.run("sim");
+
+        var builds = Files.readAllLines(checkout.tools().resolve("builds"));
+        assertThat(builds).hasSize(2);
+        assertThat(builds.getFirst()).doesNotContain("simulation");
+        assertThat(builds.getLast()).contains("simulation");
+    }
+
+    @Test
+    void a_build_that_fails_is_reported_and_starts_nothing() throws Exception {
+        Files.writeString(checkout.directory().resolve("node/server/pom.xml"), "changed");
+        Checkout.program(
+                checkout.tools().resolve("mvn"), "#!/bin/sh\necho '[ERROR] Node.java: not a statement'\nexit 1\n");
+
+        var run = checkout.run("up");
+
+        assertThat(run.code()).isEqualTo(70);
+        assertThat(run.output()).contains("Node.java: not a statement").doesNotContain("io.trijet.lab.Main");
     }
 
     @Test

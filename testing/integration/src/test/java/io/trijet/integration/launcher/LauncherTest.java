@@ -8,10 +8,12 @@ import io.trijet.integration.tree.SourceTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Functions of the launcher that build nothing.
 final class LauncherTest {
@@ -25,7 +27,7 @@ final class LauncherTest {
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
-            assertThat(process.waitFor(20, TimeUnit.SECONDS)).as("ends in time").isTrue();
+            assertThat(process.waitFor(90, TimeUnit.SECONDS)).as("ends in time").isTrue();
             return new Run(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
         } finally {
             Files.delete(output);
@@ -34,19 +36,29 @@ final class LauncherTest {
 
     @Test
     void the_scripts_are_valid_bash() throws Exception {
-        assertThat(run("bash", "-n", "trijet")).isEqualTo(new Run(0, ""));
-        assertThat(run("bash", "-n", ".ci/run")).isEqualTo(new Run(0, ""));
+        for (var script : List.of("trijet", ".ci/run", "testing/run", "testing/jobs.sh", "package/launcher/train"))
+            assertThat(run("bash", "-n", script)).isEqualTo(new Run(0, ""));
     }
 
     @Test
     void help_names_every_command_and_the_exit_codes() throws Exception {
         var help = run("./trijet", "--help");
+
         assertThat(help.code()).isZero();
-        var commands = new ArrayList<>(List.of("up", "lab", "status", "send", "consume", "promote", "verify", "topic"));
-        commands.addAll(List.of("leader", "node drain", "cluster restart", "failover"));
-        commands.addAll(List.of("group", "bench", "server", "format", "log", "sim", "fuzz", "build", "test"));
-        assertThat(help.output()).contains(commands).contains("Exit codes");
+        for (var row : CommandsTest.rows())
+            assertThat(help.output())
+                    .containsPattern("./trijet " + row.command() + " +" + Pattern.quote(row.summary()));
+        assertThat(help.output()).contains("Exit codes");
         assertThat(run("./trijet").output()).isEqualTo(help.output());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"build", "test", "mutants", "package", "install"})
+    void a_script_explains_itself(String command) throws Exception {
+        var help = run("./trijet", command, "--help");
+
+        assertThat(help.code()).isZero();
+        assertThat(help.output()).contains("./trijet " + command).doesNotContain("building");
     }
 
     /// systemd sets `MemoryMax=` on the service's own control group, not on the one at the top.

@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.integration.tree;
 
-import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The project's tracked Java sources, read once.
 public final class SourceTree {
     /// The folders that hold modules.
-static final List<String> FOLDERS = List.of("core", "node", "cli", "lab", "testing");
+    static final List<String> FOLDERS = List.of("core", "node", "cli", "lab", "testing");
 
-private SourceTree() {}
+    private SourceTree() {}
 
     /// One source file: its module, its path below the project's root, its text.
     record Source(String module, Path path, String text) {
@@ -59,7 +59,6 @@ private SourceTree() {}
         }
         return found;
     }
-
 
     static List<Source> main() {
         return modules().stream()

@@ -1,0 +1,209 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash
+# Finds a JDK and builds a checkout, without linters and without tests. Sourced after jvm.sh, with `root` set.
+#
+# A build lies in .trijet/<stamp>/: jars, class paths and argument files. What it holds is never changed, so a running
+# cluster is not disturbed by the next build; a build nobody runs any more is deleted. Only its argument files name the
+# place where it lies: they are written anew when the checkout was moved.
+
+readonly builds=$root/.trijet
+[[ $(<"$root/pom.xml") =~ \<revision\>([^<]+) ]]
+readonly version=${BASH_REMATCH[1]}
+readonly needed=25
+# Every build has these, because they start each other. The simulator and the fuzzer are added when they are asked for.
+readonly usual_programs=(server tools harness lab)
+
+# For JVMs that should start quickly: only the quick compiler, and no verification of classes that we built or pinned.
+readonly short_lived='-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
+
+# Whether directory $1 holds a whole JDK that is new enough.
+is_jdk() {
+  local line
+  [ -n "$1" ] && [ -x "$1/bin/java" ] && [ -x "$1/bin/javac" ] && [ -r "$1/release" ] || return 1
+  while IFS= read -r line; do
+    if [[ $line =~ ^JAVA_VERSION=\"([0-9]+) ]]; then
+      [ "${BASH_REMATCH[1]}" -ge "$needed" ]
+      return
+    fi
+  done <"$1/release"
+  return 1
+}
+
+# Sets jdk to the first JDK that is new enough.
+find_jdk() {
+  local java house=${HOME:-/nonexistent} # A service has no HOME.
+  for jdk in "${TRIJET_JDK:-}" "${JAVA_HOME:-}" "${JDK_HOME:-}" /usr/lib/jvm/* /opt/*jdk* /opt/java/* \
+    "$house"/.jdks/* "$house"/.sdkman/candidates/java/*; do
+    ! is_jdk "$jdk" || return 0
+  done
+  if java=$(command -v java); then
+    java=$(readlink -f "$java")
+    jdk=${java%/bin/java}
+    ! is_jdk "$jdk" || return 0
+  fi
+  say "no JDK $needed or newer found: install one (for example Temurin from https://adoptium.net) or point JAVA_HOME at it."
+  exit 78
+}
+
+# The names, times and sizes of all that a build is made from, in one word. It is the same with every JDK.
+source_stamp() {
+  { printf '%s\n' "$version"
+    cd "$root"
+    find pom.xml package/jvm.sh package/launcher ./*/*/pom.xml ./*/*/src/main -type f -printf '%p %T@ %s\n' | LC_ALL=C sort
+  } | sha256sum | cut -c1-16
+}
+
+locate_build() {
+  local stamp
+  if ! stamp=$(source_stamp); then
+    say "the sources cannot be listed; if find does not know -printf (BusyBox), install findutils."
+    exit 78
+  fi
+  home=$builds/$stamp
+}
+
+lock_builds() {
+  mkdir -p "$builds"
+  exec 8>"$builds/lock"
+  if ! flock -n 8; then
+    say "another start is building, waiting for it ..."
+    flock 8
+  fi
+}
+
+has() { [ -e "$home/complete" ] && [ -e "$home/$1.args" ]; }
+
+# Sets home to a complete build of the present sources that has program $1.
+ensure_built() {
+  local place= programs=("${usual_programs[@]}")
+  [[ " ${programs[*]} " = *" $1 "* ]] || programs+=("$1")
+  locate_build
+  if ! has "$1"; then
+    lock_builds
+    if ! has "$1"; then
+      maven -pl "$(IFS=, && echo "${programs[*]/#/:}")" -am -Dmaven.test.skip=true package
+      assemble "${programs[@]}"
+    fi
+    exec 8>&-
+  fi
+  # Held through exec for as long as the program runs: tells later builds that this one is in use.
+  exec 9<"$home/complete"
+  flock -s 9
+  IFS= read -r place <"$home/place" || true
+  [ "$place" = "$home" ] || write_arguments
+}
+
+# Runs Maven with these arguments and shows how far it is. Call it with the lock.
+maven() {
+  local log=$builds/build.log began=$SECONDS
+  if ! command -v mvn >/dev/null; then
+    say "Maven 3.8.7 or newer is needed to build: install it (for example: apt-get install maven)."
+    exit 78
+  fi
+  say "building ..."
+  if ! (cd "$root" && JAVA_HOME=$jdk mvn -B -T 2 -Dstyle.color=never "$@") 2>&1 | tee "$log" | show_progress; then
+    say "the build failed; what $log says about it:"
+    grep '^\[ERROR]' "$log" | head -n 40 >&2 || tail -n 40 "$log" >&2
+    exit 70
+  fi
+  say "built in $((SECONDS - began)) s"
+}
+
+# Reads what Maven prints. A terminal gets one line that changes, anything else a line for each module.
+show_progress() {
+  local line step= downloads=0 began=$SECONDS
+  while IFS= read -r line; do
+    if [[ $line =~ ^'[INFO] Building '([^ ]+)' '.*\[([0-9]+)/([0-9]+)\] ]]; then
+      step="module ${BASH_REMATCH[2]} of ${BASH_REMATCH[3]}, ${BASH_REMATCH[1]}"
+    elif [[ $line = *'Downloaded from '* ]]; then
+      downloads=$((downloads + 1))
+      [ -t 2 ] || [ $((downloads % 100)) = 0 ] || continue
+    else
+      continue
+    fi
+    line="  $((SECONDS - began)) s: ${step:-plugins}"
+    [ $downloads = 0 ] || line="$line; $downloads files downloaded"
+    if [ -t 2 ]; then printf '\r\e[K%s' "$line" >&2; else printf '%s\n' "$line" >&2; fi
+  done
+  [ ! -t 2 ] || printf '\r\e[K' >&2
+}
+
+discard_unused_builds() {
+  local old
+  for old in "$builds"/*/; do
+    [ -d "$old" ] && [ "$old" != "$builds/fuzz-corpus/" ] || continue
+    if [ -e "$old/complete" ]; then
+      (exec 7<"$old/complete" && flock -n -x 7) || continue
+    fi
+    rm -rf "$old"
+  done
+}
+
+# The directory of module $1.
+place_of() {
+  local poms=("$root"/*/"$1"/pom.xml)
+  printf '%s' "${poms[0]%/pom.xml}"
+}
+
+# Copies the jars of these programs into the build, and notes which of them each has on its class path.
+assemble() {
+  local program target jar jars new
+  [ -e "$home/complete" ] || discard_unused_builds
+  rm -rf "$home/part"
+  mkdir -p "$home/lib" "$home/part"
+  for program in "$@"; do
+    ! has "$program" || continue
+    target=$(place_of "$program")/target
+    IFS=: read -r -a jars <<<"$target/$program-$version.jar:$(<"$target/class-path")"
+    new=()
+    for jar in "${jars[@]}"; do [ -e "$home/lib/${jar##*/}" ] || new+=("$jar"); done
+    # Each jar appears whole, also if this is interrupted.
+    [ ${#new[@]} = 0 ] || { cp -pf "${new[@]}" "$home/part/" && mv "$home/part/"* "$home/lib/"; }
+    printf '%s\n' "${jars[@]##*/}" | replace "$program.jars"
+  done
+  write_arguments
+  touch "$home/complete"
+}
+
+# Writes what depends on where the build lies: for each program its class path, and an argument file for java.
+write_arguments() {
+  local list program jar path options quick=
+  if [ ! -w "$home" ]; then
+    say "this checkout was moved since it was built, and you may not write to $home: let its owner run ./trijet build."
+    exit 78
+  fi
+  # Without caches the optimizing compiler doubles the time of a start. The lab and its nodes do without it until then.
+  [ -e "$home/server.aot" ] || quick=$short_lived
+  for list in "$home"/*.jars; do
+    program=${list##*/} path=
+    program=${program%.jars}
+    while IFS= read -r jar; do path=$path:$home/lib/$jar; done <"$list"
+    printf '%s\n' "${path#:}" | replace "$program.classpath"
+    case $program in
+      server) options=(-Xms32m -Xmx256m) ;;
+      lab) options=(-Xmx1g $quick "\"-Dtrijet.node.arguments=$home/lab-node.args\"" "\"-Dtrijet.harness.arguments=$home/harness.args\"") ;;
+      harness) options=("\"-Dtrijet.node.arguments=$home/server.args\"" "\"-Dtrijet.checkout=$root\"") ;;
+      fuzz) options=(-XX:TieredStopAtLevel=1) ;;
+      *) options=() ;;
+    esac
+    # To name a cache that is missing would turn off the JDK's own. One that does not fit (another JDK, another
+    # collector) is passed over in silence.
+    [ ! -e "$home/$program.aot" ] || options+=("\"-XX:AOTCache=$home/$program.aot\"")
+    { jvm_options; printf '%s\n' ${options[@]+"${options[@]}"} -cp "\"${path#:}\""; } | replace "$program.args"
+  done
+  { cat "$home/server.args" && echo "$quick"; } | replace lab-node.args
+  printf '%s\n' "$home" | replace place
+}
+
+# Puts standard input into file $1 of the build: whoever reads it meanwhile sees the old one or the new one, whole.
+replace() { cat >"$home/$1.$$" && mv "$home/$1.$$" "$home/$1"; }
+
+# An update of the JDK makes the caches useless.
+is_trained() { [ "$(<"$jdk/release")" = "$(cat "$home/trained" 2>/dev/null)" ]; }
+
+# Makes the start-up caches of the build, unless it has them or somebody else is at it.
+train() {
+  ! is_trained && [ -w "$home" ] || return 0
+  flock -n "$home/lib" "$root/package/launcher/train" "$jdk" "$home" || true
+  write_arguments
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.integration.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/// Every test belongs to `./trijet test` or to `./trijet test --long`. The first runs all classes that are named as
+/// tests
+/// and have no tag, the second those with the tag `long`.
+final class EveryTestRunsTest {
+    private static final Pattern HAS_TESTS =
+            Pattern.compile("(?m)^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory)\\b");
+    private static final Pattern OTHER_TAG =
+            Pattern.compile("@(?:[\\w.]+\\.)?Tags?\\((?<!^ {0,8}@Tag\\()|@Tag\\((?!\"long\"\\))", Pattern.MULTILINE);
+
+    private static String read(String file) {
+        return SourceTree.read(SourceTree.root().resolve(file));
+    }
+
+    private static boolean isFound(SourceTree.Source source) {
+        return source.path().toString().endsWith("Test.java") || source.text().contains("abstract class ");
+    }
+
+    @Test
+    void a_class_with_tests_is_named_as_one_and_lies_among_the_tests() {
+        assertThat(SourceTree.tests())
+                .filteredOn(source -> HAS_TESTS.matcher(source.text()).find())
+                .isNotEmpty()
+                .filteredOn(source -> !isFound(source))
+                .extracting(SourceTree.Source::path)
+                .isEmpty();
+        assertThat(SourceTree.main())
+                .filteredOn(source -> HAS_TESTS.matcher(source.text()).find())
+                .extracting(SourceTree.Source::path)
+                .isEmpty();
+    }
+
+    @Test
+    void the_only_tag_is_long_and_it_begins_its_line() {
+        assertThat(SourceTree.tests())
+                .filteredOn(source -> !source.path().endsWith("EveryTestRunsTest.java")
+                        && OTHER_TAG.matcher(source.text()).find())
+                .extracting(SourceTree.Source::path)
+                .isEmpty();
+    }
+
+    @Test
+    void other_tags_are_noticed() {
+        assertThat(List.of("@Tag(\"growth\")", "@Test @Tag(\"long\")", "@Tags({})"))
+                .allMatch(line -> OTHER_TAG.matcher(line).find());
+        assertThat(OTHER_TAG.matcher("    @Tag(\"long\")").find()).isFalse();
+    }
+
+    @Test
+    void every_module_is_built() {
+        for (var module : SourceTree.modules())
+            assertThat(read("pom.xml"))
+                    .contains("<module>" + SourceTree.root().relativize(SourceTree.directoryOf(module)) + "</module>");
+    }
+
+    @Test
+    void every_script_that_tests_packages_is_run() throws IOException {
+        try (var files = Files.list(SourceTree.root().resolve("package/test"))) {
+            assertThat(files.filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)))
+                    .isNotEmpty()
+                    .allSatisfy(script ->
+                            assertThat(read("testing/run")).contains(" package/test/" + script.getFileName()));
+        }
+    }
+
+    @Test
+    void every_test_of_the_web_pages_is_run() throws IOException {
+        var runners = read("lab/web/test/run") + read("lab/web/test/soak/run");
+        var web = SourceTree.root().resolve("lab/web");
+        try (var files = Files.walk(web.resolve("test"))) {
+            assertThat(files.filter(file -> file.toString().endsWith(".test.ts")))
+                    .isNotEmpty()
+                    .allSatisfy(test -> assertThat(runners).contains(" " + web.relativize(test.getParent())));
+        }
+        assertThat(read("testing/run")).contains(" lab/web/test/run\n", " lab/web/test/soak/run\n");
+    }
+}

@@ -1,0 +1,97 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash
+# Runs the jobs of ./trijet test, each with a log of its own, and adds up their results. Sourced.
+
+# Logs and results go to directory $1.
+begin_jobs() {
+  logs=$1 shared=()
+  rm -rf "$logs"
+  mkdir -p "$logs"
+  : >"$logs/results"
+  trap 'end_tree $$; exit 130' INT TERM
+}
+
+# Ends the processes that process $1 has started.
+end_tree() {
+  local child
+  for child in $(cat /proc/"$1"/task/*/children 2>/dev/null); do
+    end_tree "$child"
+    kill "$child" 2>/dev/null
+  done
+}
+
+# job NAME COMMAND...: runs it, and prints how it went. A job that reports no tests counts as one.
+job() {
+  local name=$1 log=$logs/$1.log reports=$logs/$1 began=$SECONDS code=0 passed failed skipped
+  shift
+  # In the background, so that Ctrl-C does not have to wait for it.
+  ("$@") >"$log" 2>&1 </dev/null &
+  wait $! || code=$?
+  read -r passed failed skipped < <(counts "$reports" "$log")
+  if [ "$code" != 0 ] && [ "$failed" = 0 ]; then failed=1; elif [ $((passed + failed + skipped)) = 0 ]; then passed=1; fi
+  echo "$name $passed $failed $skipped" >>"$logs/results"
+  { [ "$failed" = 0 ] || failures "$log"
+    printf '  %-6s %-26s %4d passed, %d failed, %d skipped, %d s\n' "$([ "$failed" = 0 ] && echo ok || echo FAILED)" "$name" \
+      "$passed" "$failed" "$skipped" $((SECONDS - began))
+    [ "$skipped" = 0 ] || grep -hoE '(Assumption failed: |TestAbortedException: |SKIPPED: ).*' "$log" | sort -u | sed 's/^/         /'
+  } >"$log.told"
+  cat "$log.told"
+  rm "$log.told"
+}
+
+# The same beside others: waits until a processor is free.
+share() {
+  while [ "$(running)" -ge "$(nproc)" ]; do sleep 0.2; done
+  job "$@" &
+  shared+=($!)
+}
+
+running() {
+  local pid count=0
+  for pid in "${shared[@]}"; do ! kill -0 "$pid" 2>/dev/null || count=$((count + 1)); done
+  echo $count
+}
+
+await_shared() {
+  [ ${#shared[@]} = 0 ] || wait "${shared[@]}"
+  shared=()
+}
+
+# counts REPORTS LOG: passed, failed and skipped, from JUnit's report or else from a last line `N passed, N failed`.
+counts() {
+  local head name
+  if head=$(grep -m 1 -h '<testsuite ' "$1/TEST-junit-jupiter.xml" 2>/dev/null); then
+    local -A count
+    for name in tests skipped failures errors; do
+      [[ $head =~ \ $name=\"([0-9]+)\" ]]
+      count[$name]=${BASH_REMATCH[1]}
+    done
+    echo $((count[tests] - count[skipped] - count[failures] - count[errors])) $((count[failures] + count[errors])) "${count[skipped]}"
+  elif [[ $(tail -n 1 "$2") =~ ^([0-9]+)' passed, '([0-9]+)' failed'$ ]]; then
+    echo "${BASH_REMATCH[1]} ${BASH_REMATCH[2]} 0"
+  elif grep -q 'SKIPPED: ' "$2"; then
+    echo 0 0 1
+  else
+    echo 0 0 0
+  fi
+}
+
+# What a log says about the failure: JUnit's list without the frames of libraries, or else its end.
+failures() {
+  if grep -q ':: FAILED$' "$1"; then
+    awk '!/^\t/ { shown = /:: FAILED$/ } shown && (!/^\t+at / || /at io\.trijet/)' "$1" | head -n 100
+  else
+    tail -n 60 "$1"
+  fi | cut -c 1-400
+  echo "  all of it: $1"
+}
+
+# Waits for all jobs, and prints the totals; fails if a job did.
+end_jobs() {
+  wait
+  awk -v seconds="$SECONDS" '
+    { passed += $2; failed += $3; skipped += $4; if ($3 > 0) red = red " " $1 }
+    END { print "trijet: " (failed ? "NOT green after " seconds " s:" red : "all green in " seconds " s")
+      printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped
+      exit failed > 0 }' "$logs/results"
+}
