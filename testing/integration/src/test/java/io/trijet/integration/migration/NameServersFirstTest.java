@@ -61,6 +61,7 @@ final class NameServersFirstTest {
                     cluster.kill(cluster.leader(cluster.plan().groups().getFirst())
                             .node()
                             .name());
+                    long killedAt = System.nanoTime();
                     takeover.type("close", OldCluster.BROKER);
                     takeover.type("watch", OldCluster.BROKER);
                     old.stop("broker");
@@ -68,7 +69,7 @@ final class NameServersFirstTest {
                     application.finish();
                     ordered.finish();
 
-                    assertThat(application.failures()).isEmpty();
+                    assertThat(application.failuresNotInFlightAt(killedAt)).isEmpty();
                 }
             }
         }

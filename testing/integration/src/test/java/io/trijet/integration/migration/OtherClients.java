@@ -55,7 +55,12 @@ final class OtherClients implements AutoCloseable {
                 .toString();
     }
 
-    /// It sends nothing more. No send failed, and every message was consumed.
+    void nodeWasKilled() throws IOException {
+        process.getOutputStream().write('\n');
+        process.getOutputStream().flush();
+    }
+
+    /// It sends nothing more. No send failed but those in flight at the kill, and every message was consumed.
     void finish() throws IOException, InterruptedException {
         process.getOutputStream().close();
         int code = process.waitFor();

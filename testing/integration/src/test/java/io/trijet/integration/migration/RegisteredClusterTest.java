@@ -33,10 +33,13 @@ final class RegisteredClusterTest {
             try (var application =
                     Application.start(new Clients(old.nameServer()).pollingEvery(1_000), Map.of(Kind.PLAIN, topic))) {
                 application.awaitMore(20, all);
-                cluster.killLeader(ours.getFirst());
+                var leader = cluster.leader(ours.getFirst());
+                cluster.kill(leader.node().name());
+                long killedAt = System.nanoTime();
+                cluster.awaitLeaderAfter(ours.getFirst(), leader);
                 application.awaitMore(20, all);
                 application.finish();
-                assertThat(application.failures()).isEmpty();
+                assertThat(application.failuresNotInFlightAt(killedAt)).isEmpty();
             }
         }
     }

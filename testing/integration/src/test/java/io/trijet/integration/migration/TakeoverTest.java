@@ -61,7 +61,7 @@ final class TakeoverTest {
                 var takeover = new TakeoverTools(old.nameServer(), cluster.namesrv());
                 step("joined", traffic);
                 shareTopics(takeover, traffic, names);
-                loseLeader(cluster, traffic);
+                long killedAt = loseLeader(cluster, traffic, others);
                 takeover.type("move", ORDERED);
                 step("moved what is read in order", traffic);
                 close(takeover, traffic);
@@ -77,7 +77,7 @@ final class TakeoverTest {
                 ordered.finish();
                 step("finished", traffic);
 
-                assertThat(traffic.failures()).isEmpty();
+                assertThat(traffic.failuresNotInFlightAt(killedAt)).isEmpty();
                 others.finish();
             }
         }
@@ -96,14 +96,18 @@ final class TakeoverTest {
         step("shares topics", traffic);
     }
 
-    private static void loseLeader(TestCluster cluster, Application traffic) throws Exception {
+    /// Returns when it died.
+    private static long loseLeader(TestCluster cluster, Application traffic, OtherClients others) throws Exception {
         var name = cluster.plan().firstGroup();
         var leader = cluster.leader(name);
         cluster.kill(leader.node().name());
+        long killedAt = System.nanoTime();
+        others.nodeWasKilled();
         cluster.awaitLeaderAfter(name, leader);
         traffic.awaitMore(20, cluster.plan().groups());
         cluster.bringBack();
         step("lost a leader", traffic);
+        return killedAt;
     }
 
     private static void close(TakeoverTools takeover, Application traffic) throws Exception {

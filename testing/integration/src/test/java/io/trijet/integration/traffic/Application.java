@@ -8,6 +8,7 @@ import io.trijet.harness.workload.RecordingProducer;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.client.Clients;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.ConsumeOrderlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
@@ -159,7 +161,18 @@ public final class Application implements AutoCloseable {
     }
 
     public List<String> failures() {
-        return sending.failed().map(SentMessage::why).toList();
+        return told(sending.failed());
+    }
+
+    /// The same without the sends that were in flight at this moment of `System.nanoTime`, when a node died. A
+    /// client may let those wait for their time-out (docs/failover.md).
+    public List<String> failuresNotInFlightAt(long nanos) {
+        return told(sending.failed().filter(sent -> sent.beganNanos() - nanos > 0 || sent.endedNanos() - nanos < 0));
+    }
+
+    private static List<String> told(Stream<SentMessage> failed) {
+        return failed.map(sent -> Instant.now().minusNanos(System.nanoTime() - sent.beganNanos()) + " " + sent.why())
+                .toList();
     }
 
     /// Sends nothing more. Fails unless all that was acknowledged is consumed, that of each key in order.
