@@ -68,7 +68,11 @@ final class IsolationTest {
                     inside.stop();
                     outside.stop();
                     cluster.bringBack();
-                    cluster.requireSound(topic, acknowledged(inside, outside));
+                    // The official client reads back, and that finds no address of its own at the desk.
+                    hosts.host(number).call(() -> {
+                        cluster.requireSound(topic, acknowledged(inside, outside));
+                        return true;
+                    });
                 }
             }
         });
