@@ -86,7 +86,8 @@ final class FailoverTrial {
             trial.hold(WARM_UP);
             if (traffic.acknowledgedCount() == 0)
                 return TrialResult.voided(number, "nothing was acknowledged before the fault: " + traffic.firstError());
-            if (!consumption.hasHeardOf(cluster.plan().groups()))
+            var groups = cluster.plan().groups();
+            if (!Polling.until(CONSUMER_IS_BACK_WITHIN, POLL, () -> consumption.hasHeardOf(groups)))
                 return TrialResult.voided(number, "the consumer did not get messages of every group before the fault");
             var taking = new Taking(number, topic, traffic, consumption);
             return settings.fault() == FailoverFault.ROLLING ? rolling(taking) : struck(taking);
