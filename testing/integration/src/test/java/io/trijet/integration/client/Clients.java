@@ -9,6 +9,7 @@ import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.TestCluster;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
 import org.apache.rocketmq.client.ClientConfig;
@@ -22,6 +23,7 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
+import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
@@ -134,6 +136,17 @@ public final class Clients implements AutoCloseable {
         prepare(consumer, "lite");
         shutdowns.push(consumer::shutdown);
         return consumer;
+    }
+
+    /// A topic with one queue on each broker name, whose messages are kept for a month.
+    public void createKeptTopic(String topic) throws Exception {
+        var admin = admin();
+        var config = new TopicConfig(topic, 1, 1);
+        config.setAttributes(Map.of("+reserve.time", "720"));
+        for (var broker : admin.examineBrokerClusterInfo().getBrokerAddrTable().values())
+            admin.createAndUpdateTopicConfig(broker.selectBrokerAddr(), config);
+        TestCluster.await("the topic's route")
+                .until(() -> !admin.examineTopicRouteInfo(topic).getQueueDatas().isEmpty());
     }
 
     public DefaultMQAdminExt admin() throws MQClientException {

@@ -21,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
@@ -219,25 +221,40 @@ final class AlertsTest {
                 "fallocate", "-l", Long.toString(bytes), volume.resolve("fill").toString());
     }
 
-    /// A node alone has an old certificate, is started with its clock two days ahead, and then the clock is put right.
+    /// A node alone has an old certificate and no archive, is started with its clock two days ahead, and then the clock
+    /// is put right.
     private void misleadNode() throws Exception {
         var certificates = directory.resolve("certificates");
         issue(certificates);
         try (var cluster = TestCluster.of(ClusterMode.SINGLE, 1)
                         .startedBy(ClockJump.command(Programs.node(), directory))
                         .with("archive", directory.resolve("absent").toUri().toString())
+                        .with(Map.of("segment-size", "1MiB", "retention-size", "1MiB", "archive-after", "1KiB"))
                         .with("tls-certificate", certificates.resolve("n0.pem").toString())
                         .with("tls-key", certificates.resolve("n0-key.pem").toString())
                         .start();
                 var prometheus = Prometheus.start(cluster.plan(), directory.resolve("of-node"))) {
             awaitUp(prometheus, 1);
-            awaitFiring(prometheus, "TrijetCertificateExpires", "TrijetArchiveFails");
+            awaitFiring(prometheus, "TrijetCertificateExpires");
+            outgrowLog(cluster);
+            awaitFiring(prometheus, "TrijetArchiveFails");
             cluster.kill("n0");
             setClock(cluster.node("n0"), Duration.ofDays(2));
             cluster.startAndAwait("n0");
             awaitFiring(prometheus, "TrijetClockUnconfirmed");
             setClock(cluster.node("n0"), Duration.ZERO);
             awaitFiring(prometheus, "TrijetClockWrong");
+        }
+    }
+
+    /// A node turns to its archive only when it has messages for it.
+    private void outgrowLog(TestCluster cluster) throws Exception {
+        try (var clients = new Clients(cluster.namesrv())) {
+            clients.createKeptTopic(topic);
+            var producer = clients.producer();
+            var body = new byte[100_000];
+            new Random(1).nextBytes(body);
+            for (int i = 0; i < 60; i++) producer.send(new Message(topic, body));
         }
     }
 

@@ -20,10 +20,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendStatus;
-import org.apache.rocketmq.common.TopicConfig;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
-import org.apache.rocketmq.remoting.protocol.route.BrokerData;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +48,7 @@ final class ArchiveTest {
                         .start()) {
             try (Clients clients = new Clients(cluster.namesrv())) {
                 DefaultMQProducer producer = clients.producer();
-                keepForAMonth(clients, producer);
+                clients.createKeptTopic(topic);
                 sendUntilArchived(producer, archive, 3);
                 awaitGone(cluster);
                 Received received = read(clients);
@@ -82,16 +80,6 @@ final class ArchiveTest {
         settings.put("retention-size", "1MiB");
         settings.put("archive-after", "1KiB");
         return settings;
-    }
-
-    private void keepForAMonth(Clients clients, DefaultMQProducer producer) throws Exception {
-        TopicConfig config = new TopicConfig(topic, 1, 1);
-        config.setAttributes(Map.of("+reserve.time", "720"));
-        for (BrokerData broker :
-                clients.admin().examineBrokerClusterInfo().getBrokerAddrTable().values())
-            clients.admin().createAndUpdateTopicConfig(broker.selectBrokerAddr(), config);
-        TestCluster.await("the topic's route")
-                .until(() -> !producer.fetchPublishMessageQueues(topic).isEmpty());
     }
 
     private void sendUntilArchived(DefaultMQProducer producer, S3Server archive, int objects) {
