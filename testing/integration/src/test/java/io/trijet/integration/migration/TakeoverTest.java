@@ -147,6 +147,7 @@ final class TakeoverTest {
             throws Exception {
         var address = old.nameServer(number);
         old.stop("namesrv" + number);
+        assertThat(cluster.trijet("node", "drain", node.name())).startsWith("0 ");
         cluster.process(node.name()).stop(Duration.ofSeconds(30));
         var lines = Files.readAllLines(node.configFile()).stream()
                 .filter(line -> !line.startsWith("register-with"))
