@@ -136,9 +136,13 @@ final class BenchmarkTest {
         Awaitility.await("its first side")
                 .atMost(TestCluster.PATIENCE)
                 .until(() -> curl.page(operation).path("text").asString("").startsWith("naive: "));
+        // Each side starts a cluster, breaks it and reads it back.
         Awaitility.await("its end")
-                .atMost(TestCluster.PATIENCE)
-                .until(() -> curl.page(operation).path("state").asString("").equals("done"));
+                .atMost(TestCluster.PATIENCE.multipliedBy(4))
+                .until(() -> !curl.page(operation).path("state").asString("").equals("running"));
+        assertThat(curl.page(operation).path("state").asString(""))
+                .as(curl.page(operation).toString())
+                .isEqualTo("done");
         var result = curl.page(operation).path("result");
         assertThat(result.path("bug").asInt(0)).isEqualTo(2);
         assertThat(result.at("/naive/acknowledged").asLong(0)).isGreaterThanOrEqualTo(2_000);
