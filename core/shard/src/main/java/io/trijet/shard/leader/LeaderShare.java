@@ -8,7 +8,8 @@ import io.trijet.shard.config.NodeConfig;
 /// Number of shards that a node leads, and its fair share: no more than each node would lead if one of them
 /// were gone, but at least two. Any thread.
 ///
-/// Of several shards too many the last goes first, and one that its node is preferred to lead goes last.
+/// Of several shards too many the last goes first. One that its node is preferred to lead stays: it would come back,
+/// and go again for ever. Where not every node keeps every shard, a node may be preferred for more than its share.
 public final class LeaderShare implements LeaderCounts {
     private static final int ALWAYS_FINE = 2;
 
@@ -41,13 +42,9 @@ public final class LeaderShare implements LeaderCounts {
     }
 
     private int firstToGo() {
-        int last = -1;
-        for (int i = config.shards().size() - 1; i >= 0; i--) {
-            if (!isLedBy(i, config.self())) continue;
-            if (!config.initialMemberOf(i).equals(config.self())) return i;
-            if (last < 0) last = i;
-        }
-        return last;
+        for (int i = config.shards().size() - 1; i >= 0; i--)
+            if (isLedBy(i, config.self()) && !config.initialMemberOf(i).equals(config.self())) return i;
+        return -1;
     }
 
     private boolean isLedBy(int shard, NodeId member) {

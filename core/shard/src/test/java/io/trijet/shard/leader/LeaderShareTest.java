@@ -8,11 +8,14 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.config.NodeList;
 import io.trijet.storage.StorageConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,6 +52,22 @@ class LeaderShareTest {
                 .boxed()
                 .toList();
         assertThat(going).isEqualTo(goes < 0 ? List.of() : List.of(goes));
+    }
+
+    @Test
+    void a_node_keeps_all_that_it_is_preferred_to_lead_also_beyond_its_share() {
+        var config = config(5, 15);
+        var listed = config.members().stream().map(member -> "voter," + member.broker() + "," + member.node());
+        var onTheFirstThree = "copies=3:0" + ",7".repeat(14);
+        config.nodes().become(NodeList.parse("1 " + listed.collect(Collectors.joining(" ")) + " " + onTheFirstThree));
+        var leads = new ShardLeaders(0);
+        for (int i = 0; i < 15; i++) {
+            var preferred = config.initialMemberOf(i);
+            leads.tell(i, 1, Optional.of(preferred), preferred.equals(config.self()), 0);
+        }
+
+        assertThat(new LeaderShare(config, leads, 0).of(config.self())).isEqualTo(5);
+        assertThat(IntStream.range(0, 15)).noneMatch(number -> new LeaderShare(config, leads, number).isTooMuch());
     }
 
     private static NodeConfig config(int nodes, int groups) {
