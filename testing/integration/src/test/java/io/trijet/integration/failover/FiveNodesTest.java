@@ -33,7 +33,7 @@ final class FiveNodesTest {
                 for (var group : dead) leaders.add(cluster.leader(group));
                 for (var leader : leaders) cluster.kill(leader.node().name());
                 for (int i = 0; i < dead.size(); i++) cluster.awaitLeaderAfter(dead.get(i), leaders.get(i));
-                for (var group : plan.groups()) Sends.awaitMore(traffic, group);
+                Sends.awaitMore(traffic, plan.groups());
                 traffic.stop();
                 cluster.bringBack();
                 cluster.requireSound(topic, traffic.acknowledged());

@@ -112,7 +112,7 @@ final class GrowingClusterTest {
                 Awaitility.await("a broker name that n1 does not lead")
                         .atMost(TestCluster.PATIENCE)
                         .until(() -> leadsAny(cluster, "n2") || leadsAny(cluster, "n3") || leadsAny(cluster, "n4"));
-                for (String name : cluster.plan().groups()) Sends.awaitMore(traffic, name);
+                Sends.awaitMore(traffic, cluster.plan().groups());
                 kill(cluster, "n1");
                 Sends.awaitMore(traffic);
                 for (String name : List.of("n0", "n1")) cluster.startAndAwait(name);

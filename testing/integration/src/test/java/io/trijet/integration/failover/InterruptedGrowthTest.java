@@ -39,7 +39,7 @@ final class InterruptedGrowthTest {
                         commands.submit(() -> cluster.trijet("node", "replace", "n2", "--with", cluster.at("n3")));
                 await("the wish", () -> members(cluster).contains("n3"));
                 // The new node does not run yet, and the old one goes on.
-                for (var name : cluster.plan().groups()) Sends.awaitMore(traffic, name);
+                Sends.awaitMore(traffic, cluster.plan().groups());
                 kill(cluster, "n0");
                 assertThat(replace.get()).as("it has lost its node").doesNotStartWith("0 ");
                 cluster.startAndAwait("n0");

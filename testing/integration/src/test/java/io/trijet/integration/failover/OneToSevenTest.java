@@ -34,6 +34,9 @@ final class OneToSevenTest {
     /// Their copies divide within 10 % among five nodes, and evenly among seven.
     private static final int BROKER_NAMES = 15;
 
+    /// Of sends to each broker name, so that messages outweigh what only the first one's log has.
+    private static final int ROUNDS = 3;
+
     private final List<String> nodes = new ArrayList<>(List.of("n0"));
     private final Set<String> consumed = ConcurrentHashMap.newKeySet();
 
@@ -113,7 +116,7 @@ final class OneToSevenTest {
 
     /// Each broker name takes messages, and each node's logs are within 10 % of the average.
     private void requireEven(TestCluster cluster, SendingApplication traffic) {
-        for (var name : names()) Sends.awaitMore(traffic, name);
+        for (int round = 0; round < ROUNDS; round++) Sends.awaitMore(traffic, names());
         Awaitility.await("even logs on " + nodes).atMost(TestCluster.PATIENCE).untilAsserted(() -> {
             var sizes = new ArrayList<Long>();
             for (var name : nodes)

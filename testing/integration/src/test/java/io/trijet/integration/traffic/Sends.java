@@ -29,7 +29,13 @@ public final class Sends {
     }
 
     public static void awaitMore(SendingApplication traffic, String group) {
-        await(() -> count(traffic, group), count(traffic, group) + SOME, group);
+        awaitMore(traffic, List.of(group));
+    }
+
+    /// From now on at each of them.
+    public static void awaitMore(SendingApplication traffic, List<String> groups) {
+        var before = traffic.byGroup();
+        for (var group : groups) await(() -> count(traffic, group), before.getOrDefault(group, 0L) + SOME, group);
     }
 
     /// No send failed, but for those that the client itself forgets: when a connection breaks and another of its
