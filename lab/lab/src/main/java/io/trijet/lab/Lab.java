@@ -110,9 +110,9 @@ public final class Lab implements AutoCloseable {
 
     /// Opens the lab with no node running. With `fresh` what lies in the directory is discarded first.
     public static Lab open(Settings settings, boolean fresh) throws ClusterException, InterruptedException {
-        FreePorts.requireFree(settings.ports().lab(), "the lab");
         var held = hold(settings.data());
         try {
+            FreePorts.requireFree(settings.ports().lab(), "the lab");
             NodeFaults.restoreAll(settings.data());
             if (fresh) new ClusterDirectory(settings.data()).discard();
             return assemble(settings, held);
@@ -195,7 +195,8 @@ public final class Lab implements AutoCloseable {
             if (isLocked(channel)) return channel;
             channel.close();
             throw new ClusterException(
-                    data + " is in use by another lab", "stop that one, or choose another place with --data DIR");
+                    data + " is in use by another lab",
+                    "stop that one, or start a second cluster with --data DIR and --first-port N");
         } catch (IOException e) {
             throw new ClusterException(
                     data + " cannot be used: " + e.getMessage(), "choose another place with --data DIR", e);

@@ -10,6 +10,7 @@ import io.trijet.harness.cluster.ClusterSecurity;
 import io.trijet.harness.cluster.ClusterShape;
 import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.cluster.PortBlock;
 import io.trijet.harness.cluster.PortPlan;
 import io.trijet.harness.cluster.SecurityOptions;
 import io.trijet.harness.cluster.StartLine;
@@ -57,7 +58,8 @@ public final class Main {
                 names = "--first-port",
                 paramLabel = "PORT",
                 description =
-                        "take a block of 40 ports from here instead of 8070 (lab, HTTP), 9876 (name servers), 10911 (brokers)")
+                        "take a block of " + PortBlock.SIZE
+                                + " ports from here instead of 8070 (lab, HTTP), 8081 (gRPC), 9876 (name servers), 10911 (brokers)")
         Optional<Integer> firstPort = Optional.empty();
 
         @Option(
@@ -233,6 +235,10 @@ public final class Main {
     }
 
     private static void closeAtExit(Lab lab) {
-        Runtime.getRuntime().addShutdownHook(new Thread(lab::close, "close-lab"));
+        Runnable stop = () -> {
+            lab.close();
+            System.err.println("trijet: stopped; the data stays for the next start");
+        };
+        Runtime.getRuntime().addShutdownHook(new Thread(stop, "close-lab"));
     }
 }

@@ -4,6 +4,7 @@ package io.trijet.lab;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.ClusterSecurity;
 import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.cluster.PortPlan;
 import io.trijet.lab.api.ChallengeEndpoints;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,13 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
         text.append("\nLab:                         " + url + "\n");
         if (!security.exports().isEmpty())
             text.append("\nIn each terminal, for ./trijet:\n  " + security.exports() + "\n");
-        text.append("\nNext:\n");
+        boolean isUsual =
+                plan.nodes().getFirst().namesrv() == PortPlan.standard().firstNamesrv();
+        var where = isUsual ? "" : " --namesrv '" + plan.namesrvAddresses() + "'";
+        text.append("\nSend and receive a message:\n");
+        text.append("  ./trijet send --topic greetings --body hello" + where + "\n");
+        text.append("  ./trijet consume --topic greetings --count 1" + where + "\n");
+        text.append("\nKill a leader, and check that nothing is lost:\n");
         for (var step : STEPS) text.append("  " + curl(step) + "\n");
         return text + "\nCtrl-C stops everything.\n";
     }

@@ -46,6 +46,13 @@ final class OverviewTest {
     }
 
     @Test
+    void the_first_commands_name_the_cluster_only_if_it_has_other_ports() {
+        var moved = ClusterPlan.of(plan(ClusterMode.SINGLE).shape(), Path.of("data"), PortPlan.startingAt(20_000));
+        assertThat(OPEN.cluster(moved, Map.of(), 1)).contains("--body hello --namesrv '127.0.0.1:20010'\n");
+        assertThat(OPEN.cluster(plan(ClusterMode.SINGLE), Map.of(), 1)).contains("--body hello\n");
+    }
+
+    @Test
     void with_users_it_tells_how_to_be_one() {
         var user = Optional.of(Path.of("/d/security/admin.yml"));
         var security = new ClusterSecurity(Path.of("/d/security"), user, Optional.empty());
