@@ -8,16 +8,6 @@ begin_jobs() {
   rm -rf "$logs"
   mkdir -p "$logs"
   : >"$logs/results"
-  trap 'end_tree $$; exit 130' INT TERM
-}
-
-# Ends the processes that process $1 has started.
-end_tree() {
-  local child
-  for child in $(cat /proc/"$1"/task/*/children 2>/dev/null); do
-    end_tree "$child"
-    kill "$child" 2>/dev/null
-  done
 }
 
 # job NAME COMMAND...: runs it, and prints how it went. A job that reports no tests counts as one.
@@ -41,20 +31,21 @@ job() {
 
 # The same beside others: waits until a processor is free.
 share() {
-  while [ "$(running)" -ge "$(nproc)" ]; do sleep 0.2; done
+  await_fewer_than "$(nproc)"
   job "$@" &
   shared+=($!)
 }
 
-running() {
-  local pid count=0
-  for pid in "${shared[@]}"; do ! kill -0 "$pid" 2>/dev/null || count=$((count + 1)); done
-  echo $count
-}
+await_shared() { await_fewer_than 1; }
 
-await_shared() {
-  [ ${#shared[@]} = 0 ] || wait "${shared[@]}"
-  shared=()
+# Forgets a job as soon as it has ended: in a long run another process gets its number.
+await_fewer_than() {
+  local each
+  while :; do
+    for each in "${!shared[@]}"; do kill -0 "${shared[each]}" 2>/dev/null || unset 'shared[each]'; done
+    [ ${#shared[@]} -ge "$1" ] || return 0
+    sleep 0.2
+  done
 }
 
 # counts REPORTS LOG: passed, failed and skipped, from JUnit's report or else from a last line `N passed, N failed`.

@@ -62,12 +62,33 @@ locate_build() {
   home=$builds/$stamp
 }
 
+# From now on a signal ends the script with all that it has started. Bash holds a trap back while a command runs in the
+# foreground, so those that take long are run by `await`.
+end_all_on_signal() {
+  trap 'end_tree $$; exit 130' INT
+  trap 'end_tree $$; exit 143' TERM
+}
+
+# Ends the processes that process $1 has started.
+end_tree() {
+  local child
+  for child in $(cat /proc/"$1"/task/*/children 2>/dev/null); do
+    end_tree "$child"
+    kill "$child" 2>/dev/null || true
+  done
+}
+
+await() {
+  "$@" &
+  wait $!
+}
+
 lock_builds() {
   mkdir -p "$builds"
   exec 8>"$builds/lock"
   if ! flock -n 8; then
     say "another start is building, waiting for it ..."
-    flock 8
+    await flock 8
   fi
 }
 
@@ -101,13 +122,16 @@ maven() {
     exit 78
   fi
   say "building ..."
-  if ! (cd "$root" && JAVA_HOME=$jdk mvn -B -T 2 -Dstyle.color=never "$@") 2>&1 | tee "$log" | show_progress; then
+  if ! await logged_maven "$log" "$@"; then
     say "the build failed; what $log says about it:"
-    grep '^\[ERROR]' "$log" | head -n 40 >&2 || tail -n 40 "$log" >&2
+    # What follows "Help 1" is advice on calling Maven.
+    awk '/^\[ERROR]/ { print; if (++lines == 40 || /\[Help 1]/) exit } END { exit !lines }' "$log" >&2 || tail -n 40 "$log" >&2
     exit 70
   fi
   say "built in $((SECONDS - began)) s"
 }
+
+logged_maven() { (cd "$root" && JAVA_HOME=$jdk mvn -B -T 2 -Dstyle.color=never "${@:2}") 2>&1 | tee "$1" | show_progress; }
 
 # Reads what Maven prints. A terminal gets one line that changes, anything else a line for each module.
 show_progress() {
@@ -204,6 +228,6 @@ is_trained() { [ "$(<"$jdk/release")" = "$(cat "$home/trained" 2>/dev/null)" ]; 
 # Makes the start-up caches of the build, unless it has them or somebody else is at it.
 train() {
   ! is_trained && [ -w "$home" ] || return 0
-  flock -n "$home/lib" "$root/package/launcher/train" "$jdk" "$home" || true
+  await flock -n "$home/lib" "$root/package/launcher/train" "$jdk" "$home" || true
   write_arguments
 }

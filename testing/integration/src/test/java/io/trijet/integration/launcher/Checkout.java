@@ -81,25 +81,29 @@ record Checkout(Path directory, Path tools) {
     /// `./trijet ARGUMENTS` with nothing in the environment but a path, the JDK, and these variables; an empty one
     /// is not set.
     Run run(Map<String, String> variables, String... arguments) throws IOException, InterruptedException {
-        var line = new ArrayList<>(List.of(directory.resolve("trijet").toString()));
-        line.addAll(List.of(arguments));
         var output = Files.createTempFile("launcher", ".txt");
         try {
-            var builder = new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output.toFile());
-            var environment = new HashMap<>(Map.of("PATH", tools + ":" + System.getenv("PATH")));
-            environment.put("TRIJET_JDK", jdk().toString());
-            environment.putAll(variables);
-            environment.values().removeIf(String::isEmpty);
-            builder.environment().clear();
-            builder.environment().putAll(environment);
-            var process = builder.start();
+            var process = start(variables, output, arguments);
             if (!process.waitFor(60, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new IllegalStateException(line + " does not end: " + Files.readString(output));
+                throw new IllegalStateException(List.of(arguments) + " does not end: " + Files.readString(output));
             }
             return new Run(process.exitValue(), Files.readString(output, StandardCharsets.UTF_8));
         } finally {
             Files.delete(output);
         }
+    }
+
+    Process start(Map<String, String> variables, Path output, String... arguments) throws IOException {
+        var line = new ArrayList<>(List.of(directory.resolve("trijet").toString()));
+        line.addAll(List.of(arguments));
+        var builder = new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output.toFile());
+        var environment = new HashMap<>(Map.of("PATH", tools + ":" + System.getenv("PATH")));
+        environment.put("TRIJET_JDK", jdk().toString());
+        environment.putAll(variables);
+        environment.values().removeIf(String::isEmpty);
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        return builder.start();
     }
 }

@@ -3,6 +3,7 @@ package io.trijet.integration.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.integration.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -89,6 +90,26 @@ final class FinishedBuildTest {
 
         assertThat(run.code()).isEqualTo(70);
         assertThat(run.output()).contains("Node.java: not a statement").doesNotContain("io.trijet.lab.Main");
+    }
+
+    @Test
+    void a_start_that_is_terminated_ends_its_build() throws Exception {
+        Files.writeString(checkout.directory().resolve("node/server/pom.xml"), "changed");
+        Checkout.program(checkout.tools().resolve("mvn"), "#!/bin/sh\necho $$ >\"$0.pid\"\nexec sleep 600\n");
+        var pid = checkout.tools().resolve("mvn.pid");
+        var start = checkout.start(Map.of(), temporary.resolve("output"), "up");
+        TestCluster.await("the build").until(() -> Files.readString(pid).endsWith("\n"));
+        var maven =
+                ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();
+        try {
+            start.destroy();
+
+            assertThat(start.waitFor()).isEqualTo(143);
+            TestCluster.await("the end of the build")
+                    .until(() -> maven.info().command().isEmpty());
+        } finally {
+            maven.destroyForcibly();
+        }
     }
 
     @Test

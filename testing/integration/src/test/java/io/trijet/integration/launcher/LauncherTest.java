@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Functions of the launcher that build nothing.
@@ -77,6 +78,19 @@ final class LauncherTest {
                 """;
         assertThat(run("unshare", "--mount", "bash", "-euo", "pipefail", "-c", script))
                 .isEqualTo(new Run(0, "1024"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RulsTest, there is no module and no test class 'RulsTest'",
+        "RulesTest#nosuch, no test of RulesTest begins with 'nosuch'",
+        "--stage virtaul, there are lint virtual clients",
+        "--lnt, --lnt' is none of these"
+    })
+    void tests_that_do_not_exist_are_a_usage_error(String asked, String said) throws Exception {
+        var run = run(("./trijet test " + asked).split(" ", -1));
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.output()).contains(said).doesNotContain("building");
     }
 
     @Test

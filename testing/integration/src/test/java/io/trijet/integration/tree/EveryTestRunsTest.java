@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every test belongs to `./trijet test` or to `./trijet test --long`. The first runs all classes that are named as
 /// tests
@@ -54,6 +56,21 @@ final class EveryTestRunsTest {
         assertThat(List.of("@Tag(\"growth\")", "@Test @Tag(\"long\")", "@Tags({})"))
                 .allMatch(line -> OTHER_TAG.matcher(line).find());
         assertThat(OTHER_TAG.matcher("    @Tag(\"long\")").find()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CONTRIBUTING.md", "docs/testing.md"})
+    void the_tests_that_a_page_runs_exist(String page) {
+        var named = Pattern.compile("trijet test (\\w+Test)#?(\\w*)")
+                .matcher(read(page))
+                .results();
+        assertThat(named)
+                .isNotEmpty()
+                .allSatisfy(test -> assertThat(SourceTree.tests().stream()
+                                .anyMatch(source -> source.path().endsWith(test.group(1) + ".java")
+                                        && source.text().contains(" void " + test.group(2))))
+                        .as(test.group())
+                        .isTrue());
     }
 
     @Test
