@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -94,11 +96,17 @@ final class EveryTestRunsTest {
     void every_test_of_the_web_pages_is_run() throws IOException {
         var runners = read("lab/web/test/run") + read("lab/web/test/soak/run");
         var web = SourceTree.root().resolve("lab/web");
-        try (var files = Files.walk(web.resolve("test"))) {
-            assertThat(files.filter(file -> file.toString().endsWith(".test.ts")))
-                    .isNotEmpty()
-                    .allSatisfy(test -> assertThat(runners).contains(" " + web.relativize(test.getParent())));
+        var tests = new ArrayList<Path>();
+        // The web's own tests write their artefacts meanwhile.
+        try (var entries = Files.newDirectoryStream(web.resolve("test"), entry -> !entry.endsWith("artefacts"))) {
+            for (var entry : entries)
+                try (var files = Files.walk(entry)) {
+                    files.filter(file -> file.toString().endsWith(".test.ts")).forEach(tests::add);
+                }
         }
+        assertThat(tests)
+                .isNotEmpty()
+                .allSatisfy(test -> assertThat(runners).contains(" " + web.relativize(test.getParent())));
         assertThat(read("testing/run")).contains(" lab/web/test/run\n", " lab/web/test/soak/run\n");
     }
 }
