@@ -156,12 +156,8 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
           <configuration>
-            <archive>
-              <!-- Quicker to write and to load. The packages are compressed as a whole. -->
-              <compress>false</compress>
-              <!-- Nodes tell their version from there. -->
-              <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
-            </archive>
+            <!-- Nodes tell their version from there. -->
+            <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
           </configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
@@ -181,7 +177,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.6.2</version>
-        <inherited>false</inherited>
         <executions>
           <execution>
             <id>maven-version</id>
