@@ -5,7 +5,7 @@ import { launch, open } from '../browser/Chromium';
 import { RealLab } from '../browser/RealLab';
 
 /**
- * The page stays open on a real cluster under load, whose nodes are killed in turn, and its memory is looked at each minute.
+ * The page stays open on a real cluster under load, whose nodes are killed in turn, and its memory is looked at in each view each minute.
  * After ten minutes all that it keeps is full (samples, events): from then on it must not grow.
  */
 const MINUTES = Number(process.env['MINUTES'] ?? 60);
@@ -60,9 +60,15 @@ async function look(): Promise<Seen> {
   return { heapBytes: of('JSHeapUsedSize'), elements: of('Nodes'), listeners: of('JSEventListeners'), busyMillis };
 }
 
+function most(looks: Seen[]): Seen {
+  const of = (figure: keyof Seen): number => Math.max(...looks.map((each) => each[figure]));
+  return { heapBytes: of('heapBytes'), elements: of('elements'), listeners: of('listeners'), busyMillis: of('busyMillis') };
+}
+
 const MEBIBYTE = 1024 * 1024;
 
 test(`stays as small as it was after ${FULL_AFTER_MINUTES} minutes, for ${MINUTES}`, async () => {
+  expect(MINUTES, 'MINUTES').toBeGreaterThan(FULL_AFTER_MINUTES);
   await post('/v1/traffic', { perSecond: 200, size: 1024 });
   const views = await page.getByRole('navigation', { name: 'Views' }).getByRole('link').all();
   const seen: Seen[] = [];
@@ -71,19 +77,20 @@ test(`stays as small as it was after ${FULL_AFTER_MINUTES} minutes, for ${MINUTE
     await post(`/v1/nodes/${node}/kill`);
     await new Promise((resolve) => setTimeout(resolve, MINUTE / 4));
     await post(`/v1/nodes/${node}/start`);
-    // Leaves each view open for a while, and comes back to it.
-    await views[minute % views.length]!.click();
-    await new Promise((resolve) => setTimeout(resolve, (3 * MINUTE) / 4));
-    const now = await look();
+    const looks: Seen[] = [];
+    for (const view of views) {
+      await view.click();
+      await new Promise((resolve) => setTimeout(resolve, (3 * MINUTE) / 4 / views.length));
+      looks.push(await look());
+    }
+    const now = most(looks);
     seen.push(now);
     console.log(
       `minute ${minute}: heap ${(now.heapBytes / MEBIBYTE).toFixed(1)} MiB, ${now.elements} elements, ${now.listeners} listeners, busy ${now.busyMillis.toFixed(0)} ms a second`,
     );
   }
-  const full = seen.slice(FULL_AFTER_MINUTES, FULL_AFTER_MINUTES + views.length);
-  const last = seen.slice(-views.length);
-  const heap = (part: Seen[]): number => Math.max(...part.map(({ heapBytes }) => heapBytes));
-  const elements = (part: Seen[]): number => Math.max(...part.map((each) => each.elements));
-  expect(heap(last)).toBeLessThan(heap(full) + MAY_GROW_BYTES);
-  expect(elements(last)).toBeLessThan(2 * elements(full));
+  const full = seen[FULL_AFTER_MINUTES]!;
+  const later = most(seen.slice(FULL_AFTER_MINUTES + 1));
+  expect(later.heapBytes).toBeLessThan(full.heapBytes + MAY_GROW_BYTES);
+  expect(later.elements).toBeLessThan(2 * full.elements);
 }, (2 * MINUTES + 5) * MINUTE); // On a busy machine a turn takes longer than its minute.

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// All steps of `docs/migrate.md`, and the way back from each that has one, while clients of versions 4 and 5
-/// with their default settings send and consume messages of every kind. Takes a quarter of an hour for each
+/// with their default settings send and consume messages of every kind. Takes ten minutes for each
 /// version of the old cluster, most of it until clients ask for routes.
 @Tag("long")
 final class TakeoverTest {
