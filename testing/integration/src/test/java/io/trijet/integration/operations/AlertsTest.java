@@ -221,8 +221,8 @@ final class AlertsTest {
                 "fallocate", "-l", Long.toString(bytes), volume.resolve("fill").toString());
     }
 
-    /// A node alone has an old certificate and no archive, is started with its clock two days ahead, and then the clock
-    /// is put right.
+    /// A node alone has an old certificate and an archive whose directory is missing. It is started with its clock two
+    /// days ahead, and then the clock is put right.
     private void misleadNode() throws Exception {
         var certificates = directory.resolve("certificates");
         issue(certificates);
