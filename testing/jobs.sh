@@ -4,7 +4,7 @@
 
 # Logs and results go to directory $1.
 begin_jobs() {
-  logs=$1 shared=()
+  logs=$1 shared=() begun=()
   rm -rf "$logs"
   mkdir -p "$logs"
   : >"$logs/results"
@@ -12,6 +12,17 @@ begin_jobs() {
 
 # job NAME COMMAND...: runs it, and prints how it went. A job that reports no tests counts as one.
 job() {
+  begun+=("$1")
+  run_job "$@"
+}
+
+# The same in the background.
+beside() {
+  begun+=("$1")
+  run_job "$@" &
+}
+
+run_job() {
   local name=$1 log=$logs/$1.log reports=$logs/$1 began=$SECONDS code=0 passed failed skipped
   shift
   # In the background, so that Ctrl-C does not have to wait for it.
@@ -32,7 +43,7 @@ job() {
 # The same beside others: waits until a processor is free.
 share() {
   await_fewer_than "$(nproc)"
-  job "$@" &
+  beside "$@"
   shared+=($!)
 }
 
@@ -77,12 +88,13 @@ failures() {
   echo "  all of it: $1"
 }
 
-# Waits for all jobs, and prints the totals; fails if a job did.
+# Waits for all jobs, and prints the totals; fails if a job did, or left no result: it was killed, or the disk is full.
 end_jobs() {
+  local name
   wait
-  awk -v seconds="$SECONDS" '
+  for name in "${begun[@]}"; do grep -m 1 "^$name " "$logs/results" || echo "$name 0 1 0"; done | awk -v seconds="$SECONDS" '
     { passed += $2; failed += $3; skipped += $4; if ($3 > 0) red = red " " $1 }
     END { print "trijet: " (failed ? "NOT green after " seconds " s:" red : "all green in " seconds " s")
       printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped
-      exit failed > 0 }' "$logs/results"
+      exit failed > 0 }'
 }
