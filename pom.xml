@@ -24,12 +24,13 @@
     <module>node/watchdog</module>
     <module>node/http</module>
     <module>cli/api</module>
-    <module>node/grpc</module>
+    <module>core/grpc</module>
     <module>core/storage</module>
     <module>core/consensus</module>
     <module>core/replication</module>
     <module>core/shard</module>
     <module>core/broker</module>
+    <module>core/session</module>
     <module>node/runtime</module>
     <module>node/config</module>
     <module>node/entrance</module>
@@ -96,6 +97,7 @@
       <dependency><groupId>io.trijet</groupId><artifactId>replication</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>shard</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>session</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>runtime</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>

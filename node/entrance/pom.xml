@@ -10,15 +10,7 @@
     <dependency><groupId>io.trijet</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>http</artifactId></dependency>
-    <dependency><groupId>io.trijet</groupId><artifactId>grpc</artifactId></dependency>
-    <dependency>
-      <groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><version>${grpc.version}</version>
-      <exclusions>
-        <!-- For clients behind a proxy, and for the build of others. -->
-        <exclusion><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId></exclusion>
-        <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
-      </exclusions>
-    </dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>session</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId><version>${netty.version}</version></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-sse</artifactId></dependency>
@@ -29,6 +21,14 @@
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>world</artifactId><scope>test</scope></dependency>
+    <!-- gRPC's own client. -->
+    <dependency>
+      <groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><version>${grpc.version}</version><scope>test</scope>
+      <exclusions>
+        <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId><version>${grpc.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- A provider at which people log in. -->
     <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-oauth2-authorization-server</artifactId><scope>test</scope></dependency>

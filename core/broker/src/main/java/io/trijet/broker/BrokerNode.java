@@ -68,6 +68,7 @@ import org.jspecify.annotations.Nullable;
 /// lanes.
 public final class BrokerNode implements AutoCloseable {
     private final NodeConfig config;
+    private final NodeParts parts;
     private final NodeReplicas replicas;
     private final ShardOpener newShards;
     private final RequestRouter router;
@@ -111,6 +112,7 @@ public final class BrokerNode implements AutoCloseable {
                 initialMembers);
         detector = new FailureDetector(membership, config.settings().detector(), environment);
         var node = NodeParts.of(config, clock, detector);
+        parts = node;
         nodes = node.cluster().nodes();
         nodes.begin(initialMembers.keySet());
         admission = new AdmissionControl(config, detector, environment, this::voting);
@@ -176,6 +178,11 @@ public final class BrokerNode implements AutoCloseable {
     /// The same, of a request that came to the client address of the shard with this number.
     public void handle(Frame frame, Connection connection, int shard) {
         router.handle(frame, connection, shard);
+    }
+
+    /// For the entrances that live in the core and run on its lanes.
+    public NodeParts parts() {
+        return parts;
     }
 
     /// To be stopped later: leads nothing any more as soon as others can, and lets clients learn that from

@@ -4,13 +4,13 @@ package io.trijet.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.Address;
+import io.trijet.protocol.CatalogRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
-import io.trijet.protocol.FrameCodec;
-import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.SignedText;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.Action;
@@ -32,6 +32,9 @@ import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.config.AccessMode;
 import io.trijet.shard.config.AccessSettings;
 import io.trijet.shard.config.UserSecrets;
+import io.trijet.shard.request.CloseListeners;
+import io.trijet.shard.request.PendingResult;
+import io.trijet.shard.request.Principal;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -528,22 +531,17 @@ final class AccessTest {
     }
 
     private static Optional<String> denialOf(TestCluster cluster, SignedText by) {
-        var access = cluster.node(0).broker().access();
-        var client = new ClientLine(cluster.world, new Address("10.0.1.9", 1));
-        var request = new Frame(
-                HeaderEncoding.JSON,
-                RequestCode.GET_ROUTEINFO_BY_TOPIC,
-                Language.GO,
-                FrameCodec.VERSION,
-                client.nextOpaque(),
-                0,
-                null,
-                Fields.of("topic", "orders"),
-                Response.NO_BODY);
-        if (access.admit(access.signed(request, by), client).isPresent()) return Optional.empty();
-        var answer = client.answer(1).orElseThrow();
-        assertThat(AccessControl.isDenial(answer)).isTrue();
-        return Optional.of(String.valueOf(answer.remark()));
+        var results = new ArrayList<Result>();
+        var pending = new PendingResult(new Address("10.0.1.9", 1), results::add);
+        var sender = new Principal("client", Language.GO, Optional.of(by), new CloseListeners());
+        cluster.node(0)
+                .broker()
+                .parts()
+                .requests()
+                .router()
+                .submit(new CatalogRequest.RouteOfTopic("orders", true), 0, sender, pending, pending);
+        cluster.world.runUntil(() -> !results.isEmpty(), Duration.ofSeconds(5).toNanos());
+        return Optional.of(results.getFirst()).filter(AccessControl::isDenial).map(Result::remark);
     }
 
     /// As clients of version 5 do, with the time of the call.

@@ -74,7 +74,7 @@ class DefaultClusterTest {
         var delayed = TestClient.sendFields("T", 0, MessageProperties.of(Map.of("TIMER_DELAY_SEC", "9999999")));
         client.send(RequestCode.SEND_MESSAGE_V2, delayed, TestClient.bytes("m"), Frame.ONE_WAY);
         client.send(RequestCode.SEND_MESSAGE_V2, delayed, TestClient.bytes("m"), Frame.ONE_WAY);
-        assertThat(send(client, "T", MessageProperties.of(Map.of("_SYS_MSG_PRIORITY_", "1")))
+        assertThat(send(client, "T", MessageProperties.of(Map.of("INNER_MULTI_DISPATCH", "%LMQ%x")))
                         .code())
                 .isEqualTo(ResponseCode.MESSAGE_ILLEGAL);
 
@@ -84,7 +84,7 @@ class DefaultClusterTest {
         assertThat(node.count(BrokerMetric.SENDS_REFUSED)).isEqualTo(3);
         assertThat(node.view().counters())
                 .containsEntry("refusedSends.delayed", 2L)
-                .containsEntry("refusedSends.priority", 1L)
+                .containsEntry("refusedSends.liteTopic", 1L)
                 .containsEntry("refusedSends.oneWay", 2L)
                 .containsEntry("refusedSends.transactional", 0L);
     }

@@ -10,7 +10,9 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.QueueSet.Slot;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.ResultCodec;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
@@ -80,7 +82,7 @@ final class FifoQueuesTest {
 
     private KeyPlacement placement() {
         var answer = routeOf(2);
-        return KeyPlacement.of(answer, route(answer).queues());
+        return KeyPlacement.of(ResultCodec.routed(Response.of(answer)));
     }
 
     private List<Slot> places() {

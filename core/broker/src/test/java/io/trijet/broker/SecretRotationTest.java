@@ -3,10 +3,10 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.RequestSignature;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.SignedText;
@@ -23,7 +23,6 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.config.AccessMode;
 import io.trijet.shard.config.AccessSettings;
 import io.trijet.shard.config.UserSecrets;
-import io.trijet.shard.route.RequestRouter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
@@ -217,28 +216,24 @@ final class SecretRotationTest {
     void both_secrets_count_over_http_and_for_signed_texts() throws Exception {
         assertDone(rotate(NEW));
         var broker = cluster.node(1).broker();
-        for (var user : List.of(FORMER, NEW))
-            assertThat(new RequestSignature(user.secret()).isOn(signedText(user)))
-                    .isTrue();
+        for (var user : List.of(FORMER, NEW)) assertThat(denialOfCall(user)).isEmpty();
         for (var user : List.of(FORMER, NEW))
             assertThat(broker.refusal(user, Action.UPDATE, "test", "10.0.1.1")).isEmpty();
         assertThat(broker.refusal(new Credentials("team", "x"), Action.UPDATE, "test", "10.0.1.1"))
                 .isPresent();
         assertDone(finish());
         assertThat(broker.refusal(FORMER, Action.UPDATE, "test", "10.0.1.1")).isPresent();
-        assertThat(new RequestSignature(FORMER.secret()).isOn(signedText(FORMER)))
-                .isFalse();
+        assertThat(denialOfCall(FORMER)).contains("check signature failed.");
     }
 
-    /// What a node makes of a call whose time this user signed.
-    private Frame signedText(Credentials user) throws Exception {
+    /// Why a node denies a call whose time this user signed.
+    private Optional<String> denialOfCall(Credentials user) throws Exception {
         var time = "20261221T160128Z";
         var mac = Mac.getInstance("HmacSHA1");
         mac.init(new SecretKeySpec(user.secret().getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
         var signature = HexFormat.of().withUpperCase().formatHex(mac.doFinal(time.getBytes(StandardCharsets.UTF_8)));
-        var call = RequestRouter.question(
-                RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", "orders"), Response.NO_BODY);
-        return cluster.node(1).broker().access().signed(call, new SignedText(user.user(), time, signature));
+        var proof = Optional.of(new SignedText(user.user(), time, signature));
+        return cluster.node(1).broker().access().refusal(proof, List.of(), "call", new Address("10.0.1.1", 1));
     }
 
     @Test

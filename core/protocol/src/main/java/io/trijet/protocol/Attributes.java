@@ -19,7 +19,13 @@ public final class Attributes {
     public static final String RESERVE_TIME = "reserve.time";
     /// How much room a topic's messages may take on each broker name, with its unit (`reservedBytes`); -1: any.
     public static final String RESERVE_SIZE = "reserve.size";
-    /// The value of either that says nothing.
+    /// Which type of message version 5 clients may send to a topic.
+    public static final String MESSAGE_TYPE = "message.type";
+
+    /// The percentage of a group's pops that take the highest priority first.
+    public static final String PRIORITY_FACTOR = "priority.factor";
+
+    /// The value of either reserve that says nothing.
     public static final String NOT_RESERVED = "-1";
 
     /// Up to a hundred years.
@@ -39,15 +45,16 @@ public final class Attributes {
                     NOT_RESERVED + "|" + SIZE,
                     "lite.topic.expiration",
                     "-1",
-                    "message.type",
-                    "UNSPECIFIED|NORMAL|FIFO|DELAY|TRANSACTION|MIXED"),
+                    MESSAGE_TYPE,
+                    "UNSPECIFIED|NORMAL|FIFO|DELAY|TRANSACTION|PRIORITY|MIXED"),
             Map.of(
                     RESERVE_TIME,
                     "write a number of hours, such as 720, or -1",
                     RESERVE_SIZE,
-                    "write a size such as 500MiB, 10GiB or 2TiB, or -1"));
-    /// Weighs messages of different priority for POP alone.
-    public static final Attributes OF_GROUP = new Attributes(Map.of("priority.factor", "0?[0-9]{1,2}|100"), Map.of());
+                    "write a size such as 500MiB, 10GiB or 2TiB, or -1",
+                    MESSAGE_TYPE,
+                    "write NORMAL, FIFO, DELAY, TRANSACTION, PRIORITY or MIXED; lite topics are not supported"));
+    public static final Attributes OF_GROUP = new Attributes(Map.of(PRIORITY_FACTOR, "0?[0-9]{1,2}|100"), Map.of());
 
     /// The values that each may have, as a regular expression.
     private final Map<String, String> known;

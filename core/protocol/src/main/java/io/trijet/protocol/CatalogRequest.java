@@ -219,7 +219,7 @@ public sealed interface CatalogRequest extends Request {
             implements CatalogRequest {}
 
     /// `ownBrokers`: without those of other clusters that are registered here.
-    record RouteOfTopic(String topic, boolean ownBrokers) implements CatalogRequest {}
+    record RouteOfTopic(String topic, boolean ownBrokers) implements CatalogRequest, Encodable {}
 
     record DescribeCluster() implements CatalogRequest {}
 

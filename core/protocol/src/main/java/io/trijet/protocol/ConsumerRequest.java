@@ -146,7 +146,7 @@ public sealed interface ConsumerRequest extends Request {
 
     record QueryAssignment(AssignmentQuery query) implements ConsumerRequest {}
 
-    record SendHeartbeat(Heartbeat heartbeat) implements ConsumerRequest {}
+    record SendHeartbeat(Heartbeat heartbeat) implements ConsumerRequest, Encodable {}
 
     record UnregisterClient(String clientId, Optional<String> producerGroup, Optional<String> consumerGroup)
             implements ConsumerRequest {}

@@ -41,17 +41,17 @@ import java.util.Set;
 /// is; everything else may be kept.
 public interface Request {
     List<Command> COMMANDS = List.of(
-            command(to("SEND_MESSAGE", 10, BROKER, LEADER), SendDecoder::decodeLong, Request::publish),
-            command(to("SEND_MESSAGE_V2", 310, BROKER, LEADER), SendDecoder::decodeShort, Request::publish),
-            command(to("SEND_BATCH_MESSAGE", 320, BROKER, LEADER), SendDecoder::decodeBatch, Request::publish),
+            command(to("SEND_MESSAGE", 10, BROKER, LEADER), SendCodec::decodeLong, Request::publish),
+            command(to("SEND_MESSAGE_V2", 310, BROKER, LEADER), SendCodec::decodeShort, Request::publish),
+            command(to("SEND_BATCH_MESSAGE", 320, BROKER, LEADER), SendCodec::decodeBatch, Request::publish),
             // A reply goes to a client that asked for it: everybody may send one.
             command(
                     to("SEND_REPLY_MESSAGE", 324, NODE, ANY_REPLICA),
-                    (in, body) -> new SendReply(SendDecoder.decodeLong(in, body)),
+                    (in, body) -> new SendReply(SendCodec.decodeLong(in, body)),
                     nothing()),
             command(
                     to("SEND_REPLY_MESSAGE_V2", 325, NODE, ANY_REPLICA),
-                    (in, body) -> new SendReply(SendDecoder.decodeShort(in, body)),
+                    (in, body) -> new SendReply(SendCodec.decodeShort(in, body)),
                     nothing()),
             command(
                     to("RECALL_MESSAGE", 370, BROKER, LEADER_OF_SAFE_TERM),
@@ -90,15 +90,15 @@ public interface Request {
                                     .orElseGet(() -> RequiredAccess.to(Resource.anyTopic(), SUB)))),
             command(
                     to("POP_MESSAGE", 200_050, BROKER, LEADER),
-                    (in, _) -> PopDecoder.pop(in),
+                    (in, _) -> PopCodec.pop(in),
                     both(Pop::group, Pop::topic, SUB)),
             command(
                     to("NOTIFICATION", 200_054, BROKER, LEADER),
-                    (in, _) -> PopDecoder.notification(in),
+                    (in, _) -> PopCodec.notification(in),
                     both(Notification::group, Notification::topic, SUB)),
             command(
                     to("ACK_MESSAGE", 200_051, BROKER, LEADER),
-                    (in, _) -> PopDecoder.acknowledge(in),
+                    (in, _) -> PopCodec.acknowledge(in),
                     both(Acknowledge::group, Acknowledge::topic, SUB)),
             command(
                     to("BATCH_ACK_MESSAGE", 200_151, BROKER, LEADER),
@@ -109,7 +109,7 @@ public interface Request {
                             .toList()),
             command(
                     to("CHANGE_MESSAGE_INVISIBLETIME", 200_053, BROKER, LEADER),
-                    (in, _) -> PopDecoder.changeInvisibleTime(in),
+                    (in, _) -> PopCodec.changeInvisibleTime(in),
                     both(ChangeInvisibleTime::group, ChangeInvisibleTime::topic, SUB)));
 
     private static List<RequiredAccess> publish(Send send, Resource cluster) {
@@ -120,6 +120,20 @@ public interface Request {
     private static RequiredAccess publish(String topic) {
         return toTopic(topic, Names.isRetryTopic(topic) ? SUB : PUB);
     }
+
+    /// Can enter a node as a value, without a frame. `RequestEncoder` makes one if it has to be forwarded.
+    sealed interface Encodable extends Request
+            permits Send,
+                    EndTransaction,
+                    RecallMessage,
+                    Pop,
+                    Notification,
+                    Acknowledge,
+                    AcknowledgeBatch,
+                    ChangeInvisibleTime,
+                    SendBack,
+                    ConsumerRequest.SendHeartbeat,
+                    CatalogRequest.RouteOfTopic {}
 
     /// Has a view of the frame's body.
     interface WithBody extends Request {
@@ -151,7 +165,7 @@ public interface Request {
             OptionalInt maxReconsumeTimes,
             boolean isBatch,
             MemorySegment body)
-            implements WithBody {
+            implements WithBody, Encodable {
         @Override
         public Send withBody(MemorySegment other) {
             return new Send(
@@ -179,7 +193,7 @@ public interface Request {
         }
     }
 
-    record RecallMessage(String topic, String recallHandle) implements Request {}
+    record RecallMessage(String topic, String recallHandle) implements Encodable {}
 
     /// `outcome` is a transaction type of `MessageSysFlag`; 0 is unknown.
     record EndTransaction(
@@ -189,7 +203,7 @@ public interface Request {
             long physicalOffset,
             int outcome,
             String messageId)
-            implements OfMessage {
+            implements OfMessage, Encodable {
         @Override
         public Set<Action> onTopic() {
             return Set.of(PUB);
@@ -243,7 +257,7 @@ public interface Request {
             Subscription wanted,
             boolean ordered,
             String attemptId)
-            implements Request {
+            implements Encodable {
         public Pop inOrder() {
             return new Pop(
                     group, topic, queueId, maxMessages, invisibleMillis, pollMillis, fromEnd, wanted, true, attemptId);
@@ -252,13 +266,13 @@ public interface Request {
 
     /// Is there something to pop? Answered when there is, or when `pollMillis` are over.
     record Notification(String group, String topic, int queueId, long pollMillis, boolean ordered, String attemptId)
-            implements Request {}
+            implements Encodable {}
 
     /// `handle` is empty if the client sent none that can be read.
     record Acknowledge(String group, String topic, int queueId, long queueOffset, Optional<ReceiptHandle> handle)
-            implements Request {}
+            implements Encodable {}
 
-    record AcknowledgeBatch(BatchAck batch) implements Request {}
+    record AcknowledgeBatch(BatchAck batch) implements Encodable {}
 
     /// `keepsHandle`: only the time changes, as for a consumer that is still at work.
     /// `isUntried`: nobody has tried the message, so its next delivery counts as this one.
@@ -271,7 +285,7 @@ public interface Request {
             long invisibleMillis,
             boolean keepsHandle,
             boolean isUntried)
-            implements Request {}
+            implements Encodable {}
 
     /// A negative `delayLevel` sends the message directly to the dead-letter queue.
     record SendBack(
@@ -280,7 +294,7 @@ public interface Request {
             int delayLevel,
             Optional<String> originTopic,
             OptionalInt maxReconsumeTimes)
-            implements OfMessage {
+            implements OfMessage, Encodable {
         @Override
         public Set<Action> onTopic() {
             return Set.of(SUB);

@@ -39,6 +39,9 @@ public final class FeatureLevel {
     /// Whatever deletes or moves messages is decided once for the cluster, about what the cluster owns.
     public static final int OWNERSHIP = 4;
 
+    /// Priorities, a group's own retry policy, and gRPC addresses that members report to each other.
+    public static final int SESSIONS = 4;
+
     public static final int NEWEST = OWNERSHIP;
 
     private static final String FILE = "LEVEL";

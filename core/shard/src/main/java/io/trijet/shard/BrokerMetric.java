@@ -11,7 +11,7 @@ public enum BrokerMetric implements Metric {
     SENDS_REFUSED_TRANSACTIONAL(
             Unit.COUNT, "Transactional messages refused: too many are undecided, or they are delayed or in a batch."),
     SENDS_REFUSED_DELAYED(Unit.COUNT, "Delayed and timed messages refused: too far ahead, too many, or in a batch."),
-    SENDS_REFUSED_PRIORITY(Unit.COUNT, "Messages refused because of their priority, which is not built yet."),
+    SENDS_REFUSED_PRIORITY(Unit.COUNT, "Batches refused because a message in them has the priority of another queue."),
     SENDS_REFUSED_LITE_TOPIC(Unit.COUNT, "Messages for lite topics refused: these are not built yet."),
     SENDS_REFUSED_TOO_LARGE(Unit.COUNT, "Messages refused because their body or properties are too large."),
     SENDS_REFUSED_OTHER(Unit.COUNT, "Send requests refused for another reason, as a topic that does not exist."),
@@ -27,6 +27,10 @@ public enum BrokerMetric implements Metric {
     PULLS_TOO_MANY(Unit.COUNT, "Pulls refused because too many wait."),
     POPPED_INVISIBLE(
             Kind.GAUGE, Unit.COUNT, "Messages popped and not acknowledged, of the groups that this node leads."),
+    POP_RENEWALS(Unit.COUNT, "Requests that keep a message invisible while a version 5 push consumer works on it."),
+    POP_RELEASED(
+            Unit.COUNT,
+            "Popped messages that were made visible early: their version 5 consumer has gone, or did not get them."),
     POP_SKIPPED(Unit.COUNT, "Messages that pops skipped because they did not match the filter."),
     POPPED_GONE(Unit.COUNT, "Messages that retention deleted before a consumer that popped them acknowledged them."),
     MESSAGES_SENT_BACK(Unit.COUNT, "Messages that consumers failed to process, stored for another try."),

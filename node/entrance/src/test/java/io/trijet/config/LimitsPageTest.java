@@ -3,10 +3,10 @@ package io.trijet.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.entrance.grpc.Entries;
-import io.trijet.entrance.grpc.RequestParser;
 import io.trijet.protocol.Limits;
 import io.trijet.runtime.MemberLimits;
+import io.trijet.session.call.Entries;
+import io.trijet.session.call.RequestParser;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import java.nio.file.Files;

@@ -3,13 +3,9 @@ package io.trijet.server;
 
 import io.trijet.broker.BrokerNode;
 import io.trijet.config.ServerConfig;
-import io.trijet.entrance.grpc.GrpcAddresses;
-import io.trijet.entrance.grpc.GrpcCertificate;
 import io.trijet.entrance.grpc.GrpcLimits;
 import io.trijet.entrance.grpc.GrpcPort;
-import io.trijet.entrance.grpc.GrpcTransport;
-import io.trijet.entrance.grpc.RequestTaker;
-import io.trijet.entrance.grpc.SharedPortTls;
+import io.trijet.entrance.grpc.GrpcTls;
 import io.trijet.entrance.remoting.Listener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Meter;
@@ -17,11 +13,12 @@ import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.tls.NodeTls;
 import io.trijet.runtime.tls.TlsMode;
+import io.trijet.session.MessagingService;
 import io.trijet.shard.config.Limit;
-import io.trijet.shard.config.NodeConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +34,7 @@ final class GrpcEntrance {
     private final Listener listener;
     private final Meter meter;
     private volatile Optional<GrpcPort> port = Optional.empty();
+    private volatile Optional<MessagingService> service = Optional.empty();
 
     GrpcEntrance(ServerConfig config, EventLoops loops, NodeTls tls, Listener listener, Meter meter) {
         this.meter = meter;
@@ -51,15 +49,20 @@ final class GrpcEntrance {
         return port;
     }
 
+    /// What an operator should see to.
+    List<String> warnings() {
+        return service.map(MessagingService::warnings).orElse(List.of());
+    }
+
     /// Where it listens from now on. The usual port may be another program's: then the node does without.
-    Optional<Address> listen(BrokerNode broker, RequestTaker taker) throws IOException {
+    Optional<Address> listen(BrokerNode broker, BooleanSupplier isReady) throws IOException {
         if (config.listening().grpc().isEmpty()) return Optional.empty();
         var address = config.listening().grpc().get();
         try {
-            port = Optional.of(open(address.listen(), broker, taker));
+            port = Optional.of(open(address.listen(), broker, isReady));
             return Optional.of(address.listen());
         } catch (IOException e) {
-            if (!address.isOptional()) throw e;
+            if (!address.isOptional()) throw new IOException("grpc-listen: " + e.getMessage(), e);
             LOG.warn(
                     "clients of version 5 (gRPC) cannot connect: {}; set grpc-listen to a free port, or to none",
                     e.getMessage());
@@ -67,31 +70,23 @@ final class GrpcEntrance {
         }
     }
 
-    private GrpcPort open(Address listen, BrokerNode broker, RequestTaker taker) throws IOException {
+    private GrpcPort open(Address listen, BrokerNode broker, BooleanSupplier isReady) throws IOException {
         var node = broker.config();
-        var host = node.member(node.self()).broker().host();
-        var known = GrpcAddresses.begin(
-                broker.requests(),
-                node.shards().getFirst(),
-                node.self().name(),
-                new Address(host, listen.port()),
-                loops.group().next());
-        var certificate = new GrpcCertificate(tls, List.of(host, "localhost", "127.0.0.1"));
-        boolean mayBePlain = config.tls().clients() != TlsMode.ENFORCING;
-        var parts = new GrpcPort.Parts(
-                taker,
-                broker,
-                () -> node.added().open(),
-                node.settings().protocol(),
-                node.settings().limits().count(Limit.MAX_CALLS_PER_CONNECTION),
-                () -> node.settings().delays(),
-                () -> known.of(
-                        node.members().stream().map(NodeConfig.Member::node).toList()));
+        var host = node.own().broker().host();
         var limits = GrpcLimits.of(
                 config.remoting(),
                 node.settings().protocol().bodyBytes(),
-                Runtime.getRuntime().maxMemory() / config.loops().count());
-        var secured = new SharedPortTls(certificate, mayBePlain, listener::admits);
-        return GrpcPort.open(listen, new GrpcTransport(loops, secured, limits, new SystemClock(), meter), parts);
+                Runtime.getRuntime().maxMemory() / config.loops().count(),
+                node.settings().limits().count(Limit.MAX_CALLS_PER_CONNECTION));
+        var secured = new GrpcTls(
+                tls, List.of(host, "localhost", "127.0.0.1"), config.tls().clients() != TlsMode.ENFORCING);
+        var calls = new MessagingService(broker.parts(), isReady);
+        var opened = new GrpcPort(loops, calls, secured, limits, new SystemClock(), meter);
+        broker.parts()
+                .routes()
+                .grpc()
+                .listensAt(new Address(host, opened.listen(listener, listen).port()));
+        service = Optional.of(calls);
+        return opened;
     }
 }

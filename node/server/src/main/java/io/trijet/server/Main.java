@@ -4,6 +4,7 @@ package io.trijet.server;
 import io.trijet.api.ApiTls;
 import io.trijet.config.ConfigCommand;
 import io.trijet.config.ConfigException;
+import io.trijet.entrance.grpc.GrpcTls;
 import io.trijet.offline.backup.BackupCommand;
 import io.trijet.offline.certificate.CertCommand;
 import io.trijet.offline.directory.FormatCommand;
@@ -48,6 +49,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
+        GrpcTls.ignoreServerNames();
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
         System.exit(run(arguments));

@@ -18,7 +18,6 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Meter;
-import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.MalformedFrameException;
 import io.trijet.runtime.BlockedLoopDetector;
@@ -79,6 +78,7 @@ public final class Node implements AutoCloseable {
     private final TcpNetwork network;
     private final Listener listener;
     private final ControlApi http;
+    private final NodeQueries queries;
     private final Registrations registrations;
     private final Optional<Archive> archive;
     private final GrpcEntrance grpc;
@@ -105,6 +105,7 @@ public final class Node implements AutoCloseable {
             TcpNetwork network,
             Listener listener,
             ControlApi http,
+            NodeQueries queries,
             Registrations registrations,
             Optional<Archive> archive,
             AtomicReference<ProcessFacts> facts,
@@ -117,6 +118,7 @@ public final class Node implements AutoCloseable {
         this.network = network;
         this.listener = listener;
         this.http = http;
+        this.queries = queries;
         this.registrations = registrations;
         this.archive = archive;
         this.facts = facts;
@@ -170,7 +172,7 @@ public final class Node implements AutoCloseable {
                 loops.lane(config.node().shards().getFirst()),
                 () -> waitsFor(handed).or(listener::trouble),
                 detector,
-                () -> warnings(tls, lastFailure, registrations, archive));
+                () -> warnings(tls, lastFailure, registrations, archive, handed));
         var http = new ControlApi(
                 config.data(),
                 queries,
@@ -187,6 +189,7 @@ public final class Node implements AutoCloseable {
                 network,
                 listener,
                 http,
+                queries,
                 registrations,
                 archive,
                 facts,
@@ -220,13 +223,20 @@ public final class Node implements AutoCloseable {
     }
 
     private static List<String> warnings(
-            NodeTls tls, Optional<LastFailure> lastFailure, Registrations registrations, Optional<Archive> archive) {
+            NodeTls tls,
+            Optional<LastFailure> lastFailure,
+            Registrations registrations,
+            Optional<Archive> archive,
+            AtomicReference<Node> node) {
         var failure = lastFailure.map(LastFailure::warning).stream().toList();
         return Stream.of(
                         failure,
                         tls.warnings(),
                         registrations.warnings(),
-                        archive.map(Archive::warnings).orElse(List.of()))
+                        archive.map(Archive::warnings).orElse(List.of()),
+                        Optional.ofNullable(node.get())
+                                .map(known -> known.grpc.warnings())
+                                .orElse(List.of()))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -281,14 +291,13 @@ public final class Node implements AutoCloseable {
         }
         var shards = recovered().config().shards();
         ports.open(shards, addresses);
-        grpc.listen(recovered(), this::handle).ifPresent(address -> addresses.put("grpc", address.toString()));
+        grpc.listen(recovered(), queries::isReady).ifPresent(address -> addresses.put("grpc", address.toString()));
         recovered().onAdmission(why -> {
             if (why.isPresent()) {
                 listener.shut();
                 grpc.port().ifPresent(GrpcPort::shut);
             } else {
                 listener.open();
-                grpc.port().ifPresent(GrpcPort::open);
             }
         });
         addresses.put("member", member.toString());
@@ -350,10 +359,7 @@ public final class Node implements AutoCloseable {
     /// Handles one frame of a client on the loop of its connection. `shard` is the number of the shard whose
     /// address it came to. An exception in the broker ends a lane of this loop, and with it the node.
     private void handle(MemorySegment bytes, Connection connection, int shard) throws MalformedFrameException {
-        handle(FrameCodec.decode(bytes, config.node().settings().protocol()), connection, shard);
-    }
-
-    private void handle(Frame frame, Connection connection, int shard) {
+        var frame = FrameCodec.decode(bytes, config.node().settings().protocol());
         var node = recovered();
         for (var lane : lanes) {
             if (!lane.isCurrent()) continue;
@@ -392,7 +398,7 @@ public final class Node implements AutoCloseable {
         detector.close();
         liveness.ifPresent(LivenessSocket::close);
         listener.close();
-        grpc.port().ifPresent(GrpcPort::close);
+
         http.close();
         network.close();
         tls.close();

@@ -6,22 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
-import io.grpc.stub.StreamObserver;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.api.remoting.RemotingClient;
+import io.trijet.entrance.grpc.GrpcStub;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.HeartbeatRequest;
-import io.trijet.grpc.wire.MessagingServiceGrpc;
+import io.trijet.grpc.wire.Messaging;
 import io.trijet.grpc.wire.NotifyClientTerminationRequest;
 import io.trijet.grpc.wire.Publishing;
 import io.trijet.grpc.wire.Resource;
@@ -37,6 +34,7 @@ import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.UserInfo;
+import io.trijet.session.call.Method;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
@@ -49,7 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -140,38 +138,20 @@ final class CallGuardTest {
     }
 
     /// The status in the first response. A telemetry stream stays open. Its rejection counts as `UNAUTHORIZED`.
-    private static <Q, A> Code call(Channel channel, MethodDescriptor<Q, A> method, Message request) throws Exception {
-        var code = new CompletableFuture<Code>();
-        var requests = ClientCalls.asyncBidiStreamingCall(
-                channel.newCall(method, CallOptions.DEFAULT), new StreamObserver<A>() {
-                    @Override
-                    public void onNext(A response) {
-                        var message = (Message) response;
-                        var status =
-                                message.getField(message.getDescriptorForType().findFieldByName("status"));
-                        code.complete(((io.trijet.grpc.wire.Status) status).getCode());
-                    }
-
-                    @Override
-                    public void onError(Throwable why) {
-                        if (Status.fromThrowable(why).getCode() == Status.Code.PERMISSION_DENIED)
-                            code.complete(Code.UNAUTHORIZED);
-                        else code.completeExceptionally(why);
-                    }
-
-                    @Override
-                    public void onCompleted() {}
-                });
-        requests.onNext(method.parseRequest(request.toByteString().newInput()));
-        if (method.getType().clientSendsOneMessage()) requests.onCompleted();
-        return code.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    private static Code call(Channel channel, Message request) throws Exception {
+        try {
+            return GrpcStub.code(GrpcStub.first(channel, request).get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        } catch (ExecutionException e) {
+            if (Status.fromThrowable(e).getCode() == Status.Code.PERMISSION_DENIED) return Code.UNAUTHORIZED;
+            throw e;
+        }
     }
 
     /// A request of this method in which every topic and group is `JOBS`.
-    private static Message request(MethodDescriptor<?, ?> method) {
-        if (method.equals(MessagingServiceGrpc.getTelemetryMethod())) return consumerSettings();
-        var marshaller = (MethodDescriptor.PrototypeMarshaller<?>) method.getRequestMarshaller();
-        return named(((Message) marshaller.getMessagePrototype()).newBuilderForType());
+    private static Message request(Method method) {
+        return method == Method.TELEMETRY
+                ? consumerSettings()
+                : named(method.request().newBuilderForType());
     }
 
     private static Message named(Message.Builder builder) {
@@ -198,10 +178,12 @@ final class CallGuardTest {
     private static List<String> admitted(Channel channel) throws Exception {
         var admin = as("admin", "first");
         var admitted = new TreeMap<String, Code>();
-        for (var method : MessagingServiceGrpc.getServiceDescriptor().getMethods()) {
-            assertThat(call(admin, method, request(method))).isNotEqualTo(Code.UNAUTHORIZED);
-            var code = call(channel, method, request(method));
-            if (code != Code.UNAUTHORIZED) admitted.put(method.getBareMethodName(), code);
+        for (var described : Messaging.getDescriptor().getServices().getFirst().getMethods()) {
+            var method = Method.at("/" + described.getService().getFullName() + "/" + described.getName())
+                    .orElseThrow();
+            assertThat(call(admin, request(method))).isNotEqualTo(Code.UNAUTHORIZED);
+            var code = call(channel, request(method));
+            if (code != Code.UNAUTHORIZED) admitted.put(described.getName(), code);
         }
         return List.copyOf(admitted.keySet());
     }
@@ -252,9 +234,8 @@ final class CallGuardTest {
                 .setSettings(Settings.newBuilder()
                         .setPublishing(Publishing.newBuilder().addTopics(JOBS)))
                 .build();
-        var telemetry = MessagingServiceGrpc.getTelemetryMethod();
-        assertThat(call(as("worker", "producer"), telemetry, settings)).isEqualTo(Code.UNAUTHORIZED);
-        assertThat(call(as("sender", "producer"), telemetry, settings)).isEqualTo(Code.OK);
+        assertThat(call(as("worker", "producer"), settings)).isEqualTo(Code.UNAUTHORIZED);
+        assertThat(call(as("sender", "producer"), settings)).isEqualTo(Code.OK);
     }
 
     @Test
@@ -262,18 +243,16 @@ final class CallGuardTest {
         var settings = consumerSettings().toBuilder();
         settings.getSettingsBuilder().getSubscriptionBuilder().getGroupBuilder().setName("victims");
         var owner = as("admin", "victim");
-        var telemetry = MessagingServiceGrpc.getTelemetryMethod();
-        assertThat(call(owner, telemetry, settings.build())).isEqualTo(Code.OK);
+        assertThat(call(owner, settings.build())).isEqualTo(Code.OK);
 
-        var terminate = MessagingServiceGrpc.getNotifyClientTerminationMethod();
         var goodbye = NotifyClientTerminationRequest.getDefaultInstance();
         var unsigned = node.connect("victim");
         for (var other : List.of(unsigned, signed(unsigned, "admin", "guessed"), as("worker", "victim"))) {
-            call(other, terminate, goodbye);
-            call(other, telemetry, settings.build());
+            call(other, goodbye);
+            call(other, settings.build());
             assertThat(hasMember("victims")).isTrue();
         }
-        assertThat(call(owner, terminate, goodbye)).isEqualTo(Code.OK);
+        assertThat(call(owner, goodbye)).isEqualTo(Code.OK);
         Awaitility.await().atMost(PATIENCE).until(() -> !hasMember("victims"));
     }
 
@@ -284,8 +263,7 @@ final class CallGuardTest {
                 .setClientType(ClientType.PUSH_CONSUMER)
                 .setGroup(Resource.newBuilder().setName("streamless"))
                 .build();
-        assertThat(call(signed(connection, "admin", SECRET), MessagingServiceGrpc.getHeartbeatMethod(), heartbeat))
-                .isEqualTo(Code.OK);
+        assertThat(call(signed(connection, "admin", SECRET), heartbeat)).isEqualTo(Code.OK);
         assertThat(hasMember("streamless")).isTrue();
         connection.shutdownNow();
         Awaitility.await().atMost(PATIENCE).until(() -> !hasMember("streamless"));

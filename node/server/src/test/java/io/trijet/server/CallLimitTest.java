@@ -3,13 +3,16 @@ package io.trijet.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
-import io.grpc.stub.StreamObserver;
+import io.grpc.Metadata;
+import io.trijet.entrance.grpc.GrpcStub;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.HeartbeatRequest;
-import io.trijet.grpc.wire.MessagingServiceGrpc;
+import io.trijet.grpc.wire.HeartbeatResponse;
 import io.trijet.grpc.wire.Status;
-import io.trijet.grpc.wire.TelemetryCommand;
+import io.trijet.session.call.Method;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -23,22 +26,15 @@ final class CallLimitTest {
     private Path directory;
 
     /// A call that lasts until the client ends it.
-    private static StreamObserver<TelemetryCommand> stream(ManagedChannel connection) {
-        return MessagingServiceGrpc.newStub(connection).telemetry(new StreamObserver<>() {
-            @Override
-            public void onNext(TelemetryCommand command) {}
-
-            @Override
-            public void onError(Throwable why) {}
-
-            @Override
-            public void onCompleted() {}
-        });
+    private static ClientCall<?, ?> stream(ManagedChannel connection) {
+        var call = GrpcStub.newCall(connection, Method.TELEMETRY, CallOptions.DEFAULT);
+        call.start(new ClientCall.Listener<>() {}, new Metadata());
+        return call;
     }
 
     private static Status beat(ManagedChannel connection) {
-        return MessagingServiceGrpc.newBlockingStub(connection)
-                .heartbeat(HeartbeatRequest.getDefaultInstance())
+        return GrpcStub.call(connection, HeartbeatRequest.getDefaultInstance(), HeartbeatResponse.class)
+                .getFirst()
                 .getStatus();
     }
 
@@ -61,11 +57,11 @@ final class CallLimitTest {
         assertThat(refused.getCode()).isEqualTo(Code.TOO_MANY_REQUESTS);
         assertThat(refused.getMessage()).contains("max-calls-per-connection = 2");
 
-        second.onCompleted();
+        second.halfClose();
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
                 .until(() -> beat(other).getCode() == Code.OK);
-        first.onCompleted();
-        third.onCompleted();
+        first.halfClose();
+        third.halfClose();
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
 import io.grpc.ManagedChannel;
-import io.grpc.stub.StreamObserver;
+import io.trijet.entrance.grpc.GrpcStub;
 import io.trijet.grpc.wire.Broker;
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
@@ -14,7 +14,6 @@ import io.trijet.grpc.wire.FilterExpression;
 import io.trijet.grpc.wire.FilterType;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.MessageQueue;
-import io.trijet.grpc.wire.MessagingServiceGrpc;
 import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.ReceiveMessageResponse;
 import io.trijet.grpc.wire.Resource;
@@ -28,7 +27,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -76,38 +74,22 @@ final class LostAnswerTest {
                 .setSystemProperties(SystemProperties.newBuilder().setMessageId(body))
                 .setBody(ByteString.copyFromUtf8(body));
         var request = SendMessageRequest.newBuilder().addMessages(message).build();
-        return MessagingServiceGrpc.newBlockingStub(connection)
-                .sendMessage(request)
-                .getStatus()
-                .getCode();
+        return GrpcStub.code(GrpcStub.first(connection, request).join());
     }
 
     /// Until the node knows the consumer.
     private static void subscribe(ManagedChannel connection) {
-        var known = new CompletableFuture<TelemetryCommand>();
-        var stream = MessagingServiceGrpc.newStub(connection).telemetry(new StreamObserver<>() {
-            @Override
-            public void onNext(TelemetryCommand command) {
-                known.complete(command);
-            }
-
-            @Override
-            public void onError(Throwable why) {
-                known.completeExceptionally(why);
-            }
-
-            @Override
-            public void onCompleted() {}
-        });
         var subscription = Subscription.newBuilder()
                 .setGroup(GROUP)
                 .addSubscriptions(SubscriptionEntry.newBuilder().setTopic(TOPIC).setExpression(ALL));
-        stream.onNext(TelemetryCommand.newBuilder()
-                .setSettings(Settings.newBuilder()
-                        .setClientType(ClientType.PUSH_CONSUMER)
-                        .setSubscription(subscription))
-                .build());
-        assertThat(known.join().getStatus().getCode()).isEqualTo(Code.OK);
+        var known = GrpcStub.first(
+                connection,
+                TelemetryCommand.newBuilder()
+                        .setSettings(Settings.newBuilder()
+                                .setClientType(ClientType.PUSH_CONSUMER)
+                                .setSubscription(subscription))
+                        .build());
+        assertThat(GrpcStub.code(known.join())).isEqualTo(Code.OK);
     }
 
     private static List<String> receive(ManagedChannel connection) {
@@ -124,7 +106,7 @@ final class LostAnswerTest {
                 .setLongPollingTimeout(Duration.newBuilder().setNanos(100_000_000))
                 .build();
         var bodies = new ArrayList<String>();
-        MessagingServiceGrpc.newBlockingStub(connection).receiveMessage(request).forEachRemaining(answer -> {
+        GrpcStub.call(connection, request, ReceiveMessageResponse.class).forEach(answer -> {
             if (answer.getContentCase() == ReceiveMessageResponse.ContentCase.MESSAGE)
                 bodies.add(answer.getMessage().getBody().toStringUtf8());
         });

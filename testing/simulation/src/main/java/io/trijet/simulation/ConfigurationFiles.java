@@ -58,7 +58,7 @@ final class ConfigurationFiles implements SettingsReader {
 
     /// If retention deletes, index and checkpoints are saved early, because retention waits for them.
     private Settings common() {
-        var usual = Settings.defaults(storage(), plan.flush());
+        var usual = SimulatedUsers.enforced(Settings.defaults(storage(), plan.flush()), plan);
         var limits = usual.limits()
                 .with(Limit.MAX_PENDING_TRANSACTIONS, 1000)
                 .with(Limit.REPAIR_AFTER, REPAIR_AFTER)
@@ -98,7 +98,8 @@ final class ConfigurationFiles implements SettingsReader {
                 segment / 2,
                 defaults.markInterval(),
                 plan.faults().contains(Fault.ROT),
-                new ScrubConfig(8L << 20, Duration.ofSeconds(1)),
+                // Version 5 clients keep a cluster idle for minutes.
+                new ScrubConfig(8L << 20, Duration.ofSeconds(plan.faults().contains(Fault.VERSION_5) ? 15 : 1)),
                 new DivergedLimits(64L << 20, 20),
                 segment);
     }

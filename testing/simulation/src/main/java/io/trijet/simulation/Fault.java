@@ -76,7 +76,11 @@ enum Fault {
     /// An operator takes backups, of which many are interrupted, and in the end restores one into a new cluster.
     BACKUP,
     /// A second cluster is formed with the same configuration and the same archive, where there is one.
-    SECOND_CLUSTER;
+    SECOND_CLUSTER,
+    /// Version 5 clients with the habits of each language.
+    VERSION_5,
+    /// Authentication is enforced, and strangers try to use what version 5 clients use.
+    USERS;
 
     /// True if the damage is only found by the scrubber or a reader.
     boolean isLatent() {
@@ -85,7 +89,12 @@ enum Fault {
 
     /// True if version 0.1.0 does not notice it, or cannot do it.
     boolean needsNewVersion() {
-        return this == OLD_COPY || this == CHANGE_VOTERS || this == ADD_SHARD || this == SECOND_CLUSTER;
+        return this == OLD_COPY
+                || this == CHANGE_VOTERS
+                || this == ADD_SHARD
+                || this == SECOND_CLUSTER
+                || this == VERSION_5
+                || this == USERS;
     }
 
     /// True if it only matters where retention deletes within seconds.
@@ -106,7 +115,7 @@ enum Fault {
         return switch (this) {
             case OLD_COPY, ROT, ROT_LIVE, STALE_SECTOR, MISDIRECTED_WRITE, UNREADABLE_SECTOR ->
                 (mode == ReplicationMode.SYNC || mode == ReplicationMode.RAFT) && keepsPages;
-            case WIPE, CHANGE_VOTERS, ADD_SHARD -> mode == ReplicationMode.RAFT && keepsPages;
+            case WIPE, CHANGE_VOTERS, ADD_SHARD, VERSION_5, USERS -> mode == ReplicationMode.RAFT && keepsPages;
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
             case CUT, ISOLATE, RESET, STAY_AWAY, OLD_CONFIG, PROMOTE -> mode != ReplicationMode.SINGLE;
             case KILL,

@@ -76,7 +76,15 @@ final class FaultSchedule extends FaultSource {
             case WRONG_CLOCK -> new WrongClocks(this).strike(member, machines);
             case ARCHIVE_DOWN -> cluster.theArchive().ifPresent(archive -> archive.breakDown(calm() / KINDS));
             // These have plans of their own.
-            case UPGRADE, CHANGE_VOTERS, ADD_SHARD, OTHER_FILES, EDIT_SETTINGS, BACKUP, SECOND_CLUSTER -> {}
+            case UPGRADE,
+                    CHANGE_VOTERS,
+                    ADD_SHARD,
+                    OTHER_FILES,
+                    EDIT_SETTINGS,
+                    BACKUP,
+                    SECOND_CLUSTER,
+                    VERSION_5,
+                    USERS -> {}
             case PROMOTE -> {
                 if (chance.nextInt(3) == 0) injector.operator().promoteSomebody();
             }

@@ -143,6 +143,8 @@ record RunPlan(
     private static RetentionPlan keeping(RetentionPlan drawn, Set<Fault> faults, World world) {
         // Version 0.1.0 keeps no topic longer.
         if (faults.contains(Fault.UPGRADE)) return drawn.keepingTopic(0);
+        // What version 5 consumers are owed must not be deleted.
+        if (faults.contains(Fault.VERSION_5)) return drawn.keepingTopic(RetentionPlan.ALL);
         // A message that had to leave may never have been popped.
         return drawn.isTopicSized() && SimulatedPops.areIn(world) ? drawn.keepingTopic(RetentionPlan.ALL) : drawn;
     }
@@ -201,10 +203,16 @@ record RunPlan(
         if (world.random("added").nextInt(3) > 0) chosen.remove(Fault.ADD_SHARD);
         if (world.random("backups").nextBoolean()) chosen.remove(Fault.BACKUP);
         if (world.random("second").nextBoolean()) chosen.remove(Fault.SECOND_CLUSTER);
+        if (world.random("version 5").nextBoolean()) chosen.remove(Fault.VERSION_5);
         for (var fault : choice.with()) if (fault.fits(mode, flush)) chosen.add(fault);
         if (choice.with().stream().anyMatch(Fault::needsNewVersion)) chosen.remove(Fault.UPGRADE);
         chosen.removeAll(choice.without());
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
+        if (!chosen.contains(Fault.VERSION_5)) chosen.remove(Fault.USERS);
+        // Most checks of these clients need to know when a message is visible again.
+        else if (world.random("clocks of version 5").nextInt(4) > 0)
+            chosen.removeIf(fault -> (fault == Fault.CLOCK_JUMP || fault == Fault.WRONG_CLOCK)
+                    && !choice.with().contains(fault));
         // More members than a cluster was formed with are fine then.
         if (chosen.contains(Fault.CHANGE_VOTERS)) chosen.remove(Fault.OLD_CONFIG);
         // So are more shards.

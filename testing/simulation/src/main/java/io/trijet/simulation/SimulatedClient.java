@@ -139,12 +139,12 @@ final class SimulatedClient {
             // The binary header has two bytes for the code.
             boolean isBinary = chance.nextInt(4) == 0 && ask.code <= Short.MAX_VALUE;
             var encoding = isBinary ? HeaderEncoding.ROCKETMQ : HeaderEncoding.JSON;
-            connection.send(FrameCodec.encode(new Frame(
-                    encoding, ask.code, Language.JAVA, FrameCodec.VERSION, number, 0, null, ask.fields, ask.body)));
+            send(new Frame(
+                    encoding, ask.code, Language.JAVA, FrameCodec.VERSION, number, 0, null, ask.fields, ask.body));
         }
 
         void tell(int code, Fields fields) {
-            connection.send(FrameCodec.encode(new Frame(
+            send(new Frame(
                     HeaderEncoding.JSON,
                     code,
                     Language.JAVA,
@@ -153,7 +153,11 @@ final class SimulatedClient {
                     Frame.ONE_WAY,
                     null,
                     fields,
-                    Response.NO_BODY)));
+                    Response.NO_BODY));
+        }
+
+        private void send(Frame request) {
+            connection.send(FrameCodec.encode(SimulatedUsers.signed(request, cluster.plan())));
         }
 
         @Override

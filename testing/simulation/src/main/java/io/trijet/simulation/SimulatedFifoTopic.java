@@ -6,6 +6,7 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.ResultCodec;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
 import io.trijet.shard.topic.KeyPlacement;
@@ -97,7 +98,7 @@ final class SimulatedFifoTopic {
         client.ask(anyMember(), ask, reply -> {
             if (reply instanceof Reply.Answered(var frame) && frame.code() == ResponseCode.SUCCESS) {
                 var route = TopicRoute.fromJson(Json.read(frame.body()));
-                routes.returned(route, KeyPlacement.of(frame, route.queues()));
+                routes.returned(route, KeyPlacement.of(ResultCodec.routed(Response.of(frame))));
             }
             later(AGAIN_NANOS, this::askForRoute);
         });

@@ -9,6 +9,7 @@ import io.trijet.broker.node.ShardOpener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
+import io.trijet.session.MessagingService;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeList;
 import io.trijet.storage.DataDirectory;
@@ -45,6 +46,7 @@ final class SimulatedMember {
     private final Function<BrokerNode, JoinRequests.Cluster> cluster;
     private final List<SimulatedConnection> connections = new ArrayList<>();
     private Optional<BrokerNode> broker = Optional.empty();
+    private Optional<MessagingService> sessions = Optional.empty();
     private Optional<GracefulStop> leaving = Optional.empty();
     private boolean isShut;
     private boolean isCutOff;
@@ -90,6 +92,12 @@ final class SimulatedMember {
 
     Optional<BrokerNode> broker() {
         return machine.isUp() ? broker : Optional.empty();
+    }
+
+    /// Begins with its first client, so that runs without version 5 clients have none of its events.
+    Optional<MessagingService> sessions() {
+        if (sessions.isEmpty()) sessions = broker().map(node -> new MessagingService(node.parts(), this::letsIn));
+        return sessions;
     }
 
     /// True while clients can connect.
@@ -232,6 +240,7 @@ final class SimulatedMember {
         if (machine.isUp() || isAbsent) return;
         config = configured.get();
         broker = Optional.empty();
+        sessions = Optional.empty();
         leaving = Optional.empty();
         connections.clear();
         isShut = false;

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /// Runs one seed: forms a cluster, puts load and faults on it, repairs everything, waits until it works again,
 /// and checks all guarantees.
@@ -48,6 +49,7 @@ final class SimulationRun {
     private final Convergence convergence;
     private final EntitlementWatcher entitlement;
     private final SimulatedLoad load;
+    private final GrpcLoad version5;
     private final FaultInjector faults;
     private final SimulatedBackups backups;
     private final SecondCluster second;
@@ -67,7 +69,12 @@ final class SimulationRun {
         convergence = new Convergence(cluster);
         entitlement = new EntitlementWatcher(cluster);
         load = new SimulatedLoad(cluster, demands);
-        faults = new FaultInjector(cluster, operator, load.machines());
+        version5 = new GrpcLoad(cluster, demands, this::violated);
+        faults = new FaultInjector(
+                cluster,
+                operator,
+                Stream.concat(load.machines().stream(), version5.machines().stream())
+                        .toList());
         backups = new SimulatedBackups(cluster, this::violated);
         second = new SecondCluster(cluster, this::violated);
     }
@@ -105,6 +112,7 @@ final class SimulationRun {
 
     private void perform() throws IOException {
         form();
+        version5.start();
         cluster.wearOut();
         new InvariantWatcher(cluster, growth, () -> !promise().readsAreStable(), this::violated).start();
         load.start();
@@ -185,6 +193,7 @@ final class SimulationRun {
     private void settle() {
         fifo.finish();
         load.finish(convergence::nothingIsPending);
+        version5.finish();
         // Views are up to half a second old.
         world.runFor(RunPlan.SECOND);
         // The last messages may take the place of others.

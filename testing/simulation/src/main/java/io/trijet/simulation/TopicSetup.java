@@ -55,6 +55,10 @@ final class TopicSetup {
                 .build();
     }
 
+    void add(SimulatedClient.Ask ask) {
+        asks.add(ask);
+    }
+
     /// Repeats the requests until everything is created.
     void start() {
         var ask = asks.peek();

@@ -48,7 +48,7 @@ record Settings<C extends NamedConfig<C>>(
                             (topic, count) -> topic.with(one("readQueueNums", count))),
                     new Setting<>(
                             "type",
-                            Values.oneOf("NORMAL", "FIFO", "DELAY", "TRANSACTION", "MIXED", UNTYPED),
+                            Values.oneOf("NORMAL", "FIFO", "DELAY", "TRANSACTION", "PRIORITY", "MIXED", UNTYPED),
                             topic -> topic.attributes().getOrDefault(TYPE, UNTYPED),
                             (topic, type) -> topic.withAttributes(attribute(topic, TYPE, type))),
                     new Setting<>(

@@ -2,10 +2,18 @@
 package io.trijet.tools.cli;
 
 import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.GroupRetryPolicy;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.json.MalformedJsonException;
+import io.trijet.protocol.text.Units;
+import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,9 +48,61 @@ public final class GroupCommand {
                         table.row(row.group(), row.consumes(), row.broadcasts(), row.orderly(), row.maxRetries()));
     }
 
-    @Command(description = "Makes a group with default settings.")
-    int create(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group) throws Failure {
-        context.admin().createGroup(GroupConfig.named(group));
+    /// The settings that `create` can give a group.
+    static final class GroupOptions {
+        @Option(
+                names = "--ordered",
+                negatable = true,
+                description = "deliver each queue in order to version 5 and POP consumers")
+        private @Nullable Boolean ordered;
+
+        @Option(
+                names = "--max-retries",
+                paramLabel = "COUNT",
+                description = "how often a failed message comes again before it is a dead letter")
+        private @Nullable Integer maxRetries;
+
+        @Option(
+                names = "--retry-delays",
+                paramLabel = "TIME",
+                split = ",",
+                description = "the delay before each retry, such as 1s,10s,5m; the last one is repeated")
+        private List<String> delays = new ArrayList<>();
+
+        JsonObject changes() throws Failure {
+            var changes = JsonObject.builder();
+            if (ordered != null) changes.put("consumeMessageOrderly", ordered.booleanValue());
+            if (maxRetries != null) changes.put("retryMaxTimes", maxRetries.longValue());
+            if (!delays.isEmpty()) changes.put("groupRetryPolicy", policy());
+            return changes.build();
+        }
+
+        private JsonObject policy() throws Failure {
+            try {
+                return new GroupRetryPolicy.Customized(delays.stream()
+                                .map(Units::duration)
+                                .map(Duration::toMillis)
+                                .toList())
+                        .toJson();
+            } catch (MalformedJsonException | IllegalArgumentException e) {
+                throw new Failure(
+                        ExitCode.USAGE, String.valueOf(e.getMessage()), "write --retry-delays as 1s,10s,5m", e);
+            }
+        }
+    }
+
+    @Command(
+            description =
+                    "Creates a group with default settings. With options, a group that exists keeps its other settings.")
+    int create(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group, @Mixin GroupOptions options)
+            throws Failure {
+        var changes = options.changes();
+        var known = changes.members().isEmpty()
+                ? List.<GroupConfig>of()
+                : context.admin().groups();
+        var before = known.stream().filter(each -> each.name().equals(group)).findFirst();
+        context.admin()
+                .createGroup(before.orElseGet(() -> GroupConfig.named(group)).with(changes));
         return context.done(Map.of("created", group), "group " + group + " is there");
     }
 

@@ -72,10 +72,10 @@ final class TakeoverRulesTest {
     }
 
     @Test
-    void a_group_with_delays_of_its_own_is_refused() {
+    void a_group_with_delays_that_no_message_can_wait_is_refused() {
         var usual = GroupConfig.named("usual").toJson();
         var own = Json.read("""
-                {"groupName":"own","groupRetryPolicy":{"type":"EXPONENTIAL","exponentialRetryPolicy":{}}}""");
+                {"groupName":"own","groupRetryPolicy":{"type":"EXPONENTIAL","exponentialRetryPolicy":{"max":86400000}}}""");
         var groups = Map.of("usual", usual, "own", JsonObject.asObject("a group", own));
         var old = inventory(
                 broker(List.of(), groups, Map.of()), consumer("usual", "t", false, 0), consumer("own", "t", false, 0));

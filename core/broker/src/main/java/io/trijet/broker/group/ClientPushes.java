@@ -7,6 +7,9 @@ import io.trijet.environment.Lane;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.Push;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.shard.client.SessionConnection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +23,7 @@ public final class ClientPushes {
     /// Maximum number of requests that wait for an answer.
     static final int MAX_WAITING = 10_000;
 
-    private record Question(Connection connection, Lane.Timer timer, Consumer<Optional<Frame>> whenKnown) {}
+    private record Question(Connection connection, Lane.Timer timer, Consumer<Optional<Response>> whenKnown) {}
 
     private final Clock clock;
     private final Lane lane;
@@ -40,7 +43,12 @@ public final class ClientPushes {
 
     /// Sends a request. The answer's bytes are valid only during `whenKnown`. False, with nothing sent, if too
     /// many requests wait.
-    boolean ask(Connection connection, Push push, long timeoutNanos, Consumer<Optional<Frame>> whenKnown) {
+    boolean ask(Connection connection, Push push, long timeoutNanos, Consumer<Optional<Response>> whenKnown) {
+        if (connection instanceof SessionConnection) {
+            whenKnown.accept(Optional.of(Response.refuse(
+                    ResponseCode.REQUEST_CODE_NOT_SUPPORTED, "this request is not relayed to version 5 clients")));
+            return true;
+        }
         if (waiting.size() >= MAX_WAITING) return false;
         int opaque = ++lastOpaque;
         var timer = lane.at(clock.nanos() + timeoutNanos, () -> {
@@ -57,6 +65,6 @@ public final class ClientPushes {
         if (question == null || !question.connection.equals(connection)) return;
         waiting.remove(answer.opaque());
         question.timer.cancel();
-        question.whenKnown.accept(Optional.of(answer));
+        question.whenKnown.accept(Optional.of(Response.of(answer)));
     }
 }

@@ -13,6 +13,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupConfigs;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.request.Exchange;
@@ -42,6 +43,7 @@ public final class GroupAdministration implements Feature {
     private final StateMachine machine;
     private final StateProposals changes;
     private final CatalogDeletions deletions;
+    private final FeatureLevel level;
     private final PagedList<GroupConfig> pages = new PagedList<>();
     private final Supplier<List<String>> brokers;
 
@@ -50,7 +52,9 @@ public final class GroupAdministration implements Feature {
             StateMachine machine,
             StateProposals changes,
             SubscriptionGroups groups,
-            CatalogDeletions deletions) {
+            CatalogDeletions deletions,
+            FeatureLevel level) {
+        this.level = level;
         this.config = config;
         this.machine = machine;
         this.changes = changes;
@@ -135,7 +139,8 @@ public final class GroupAdministration implements Feature {
         if (group.maxRetries() < -1) {
             return Optional.of("retryMaxTimes must be -1 or more, was " + group.maxRetries());
         }
-        return Optional.empty();
+        return group.retryPolicy()
+                .flatMap(_ -> level.refusal(FeatureLevel.SESSIONS, "groups with a retry policy of their own"));
     }
 
     private void describe(CatalogRequest.DescribeGroup request, Exchange exchange) {

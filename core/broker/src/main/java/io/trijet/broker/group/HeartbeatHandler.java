@@ -21,6 +21,7 @@ import io.trijet.shard.client.Client;
 import io.trijet.shard.client.ClientRegistry;
 import io.trijet.shard.client.ClientRegistry.Registration;
 import io.trijet.shard.client.ClusterClients;
+import io.trijet.shard.client.SessionConnection;
 import io.trijet.shard.client.SharedMemberships;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
@@ -174,15 +175,20 @@ public final class HeartbeatHandler implements Feature {
     }
 
     private void expire() {
-        int before = registry.connections().size();
-        var expired = registry.expire(context.clock().nanos());
+        var before = List.copyOf(registry.connections());
+        long now = context.clock().nanos();
+        var expired = registry.expire(now);
+        for (var connection : before)
+            if (connection instanceof SessionConnection session && registry.client(session) == null) session.expired();
         int left = registry.connections().size();
-        context.meter().add(BrokerMetric.CLIENTS_EXPIRED, before - left);
+        context.meter().add(BrokerMetric.CLIENTS_EXPIRED, before.size() - left);
         context.meter().set(BrokerMetric.CLIENTS, left);
         var node = context.config().self();
         if (!expired.isEmpty()) LOG.info("node={} clients expired, consumer groups changed: {}", node, expired);
         tell(expired);
-        scan = left == 0 ? null : context.after(SCAN_NANOS, this::expire);
+        scan = left == 0
+                ? null
+                : context.after(Math.clamp(registry.untilExpiryNanos(now), SCAN_NANOS / 10, SCAN_NANOS), this::expire);
     }
 
     private void tell(Set<String> changedGroups) {
@@ -210,6 +216,8 @@ public final class HeartbeatHandler implements Feature {
         var client = registry.client(connection);
         ConsumerRegistration membership =
                 client == null ? null : client.memberships().get(group);
-        return membership != null && membership.model() == MessageModel.CLUSTERING;
+        return membership != null
+                && membership.model() == MessageModel.CLUSTERING
+                && !(connection instanceof SessionConnection);
     }
 }

@@ -3,6 +3,7 @@ package io.trijet.broker.group;
 
 import io.trijet.broker.feature.Feature;
 import io.trijet.broker.transaction.ProducerQuestions;
+import io.trijet.environment.Connection;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Push;
@@ -10,16 +11,21 @@ import io.trijet.protocol.message.MalformedMessageException;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.MessageDraft;
 import io.trijet.protocol.message.Placement;
+import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.client.Client;
 import io.trijet.shard.client.ClientRegistry;
 import io.trijet.shard.client.RemoteClients;
+import io.trijet.shard.client.SessionConnection;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.transaction.HalfMessages;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 
 /// Asks one producer of a group for the outcome of its transaction: one that is connected here, or else one of
 /// another node, to which the half message is sent.
@@ -66,22 +72,47 @@ public final class ProducerChecks implements Feature {
     }
 
     private void ask(StoredMessage half) {
-        if (askHere(half)) return;
-        var nodes = far.nodesOfProducers(ProducerQuestions.groupOf(half));
+        var group = ProducerQuestions.groupOf(half);
+        var ofSender =
+                sender(half).map(id -> far.nodesOfProducers(group, id::equals)).orElse(List.of());
+        if ((ofSender.isEmpty() || !senderHere(half).isEmpty()) && askHere(half)) return;
+        var nodes = ofSender.isEmpty() ? far.nodesOfProducers(group, _ -> true) : ofSender;
         if (nodes.isEmpty()) context.meter().add(BrokerMetric.TRANSACTION_CHECKS_UNHEARD, 1);
         else
             network.send(nodes.get(nextTurn(nodes.size())), CHANNEL, bytesOf(half, half.toDraft()), MemorySegment.NULL);
     }
 
+    /// The version 5 client that sent it gets the first check and every second one: the other producers of its topic
+    /// may have no checker. They get the rest, in case the sender is stuck.
+    private static Optional<String> sender(StoredMessage half) {
+        boolean isOdd = half.properties()
+                .get(PropertyNames.TRANSACTION_CHECK_TIMES)
+                .orElse("1")
+                .matches("[0-9]*[13579]");
+        return half.properties().get(PropertyNames.SENDER).filter(_ -> isOdd);
+    }
+
+    private List<Connection> senderHere(StoredMessage half) {
+        var sender = sender(half);
+        if (sender.isEmpty()) return List.of();
+        return registry.producersOf(ProducerQuestions.groupOf(half)).stream()
+                .filter(each -> Optional.ofNullable(registry.client(each))
+                        .map(Client::id)
+                        .equals(sender))
+                .toList();
+    }
+
     /// False if no producer of the group is connected here.
     private boolean askHere(StoredMessage half) {
-        var producers = registry.producersOf(ProducerQuestions.groupOf(half));
+        var producers = senderHere(half);
+        if (producers.isEmpty()) producers = registry.producersOf(ProducerQuestions.groupOf(half));
         if (producers.isEmpty()) return false;
         var real = HalfMessages.real(half);
+        var bytes = bytesOf(half, real);
         var brokerName = context.config().shards().get(MessageWriter.shardNumber(half.physicalOffset()));
-        pushes.tell(
-                producers.get(nextTurn(producers.size())),
-                Push.checkTransaction(brokerName, half, real.topic(), bytesOf(half, real)));
+        var producer = producers.get(nextTurn(producers.size()));
+        if (producer instanceof SessionConnection session) session.check(brokerName, MessageCodec.decode(bytes, 0));
+        else pushes.tell(producer, Push.checkTransaction(brokerName, half, real.topic(), bytes));
         return true;
     }
 

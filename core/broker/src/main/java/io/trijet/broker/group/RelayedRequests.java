@@ -6,7 +6,6 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
 import io.trijet.protocol.Push;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
@@ -113,7 +112,7 @@ public final class RelayedRequests implements Feature {
 
     private void relay(Connection consumer, Push push, Exchange exchange) {
         boolean asked = pushes.ask(consumer, push, TOOL_NANOS, answer -> {
-            if (answer.isPresent()) exchange.answer(Response.of(answer.get()));
+            if (answer.isPresent()) exchange.answer(answer.get());
             else exchange.refuse(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not answer in time");
         });
         if (!asked) refuseBusy(exchange);
@@ -161,7 +160,7 @@ public final class RelayedRequests implements Feature {
             this.exchange = exchange;
         }
 
-        void heard(String client, Optional<Frame> answer) {
+        void heard(String client, Optional<Response> answer) {
             try {
                 if (answer.isPresent() && answer.get().code() == ResponseCode.SUCCESS) {
                     known.put(

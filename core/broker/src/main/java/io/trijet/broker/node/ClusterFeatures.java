@@ -21,6 +21,7 @@ import io.trijet.broker.member.NewShards;
 import io.trijet.broker.member.ShardGrowth;
 import io.trijet.broker.route.AddressExchange;
 import io.trijet.broker.route.NameServer;
+import io.trijet.broker.route.StoredGrpcAddresses;
 import io.trijet.broker.settings.RetentionExchange;
 import io.trijet.broker.settings.SettingsAdministration;
 import io.trijet.broker.topic.TopicAdministration;
@@ -39,6 +40,7 @@ final class ClusterFeatures {
         var cluster = services.node().cluster();
         var access = config.settings().access();
         var members = clusterMembers(services);
+        var routes = services.node().routes();
         return List.of(
                 clusterUpgrade(services),
                 members,
@@ -99,7 +101,9 @@ final class ClusterFeatures {
                                 cluster.catalog(),
                                 cluster.access(),
                                 services.node().requests().router())),
-                new AddressExchange(context, services.node().routes().addresses()),
+                new AddressExchange(context, routes.addresses(), routes.grpc(), cluster.level()),
+                new StoredGrpcAddresses(
+                        context, state.machine(), services.node().requests().router(), cluster.level(), routes.grpc()),
                 new NodeListExchange(context, cluster.nodes()));
     }
 

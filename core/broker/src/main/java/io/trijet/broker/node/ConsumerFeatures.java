@@ -91,7 +91,13 @@ final class ConsumerFeatures {
                         peers,
                         new RequestModes(
                                 state.machine(), state.changes(), node.cluster().level())),
-                new GroupAdministration(config, state.machine(), state.changes(), groups, deletions),
+                new GroupAdministration(
+                        config,
+                        state.machine(),
+                        state.changes(),
+                        groups,
+                        deletions,
+                        services.node().cluster().level()),
                 new ClientQueries(context.clock(), registry, known, peers));
     }
 

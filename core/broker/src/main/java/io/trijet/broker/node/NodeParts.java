@@ -20,6 +20,7 @@ import io.trijet.shard.request.PendingRoom;
 import io.trijet.shard.request.RequestFrames;
 import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.route.ClientAddresses;
+import io.trijet.shard.route.GrpcAddresses;
 import io.trijet.shard.route.KnownLeaders;
 import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.route.ShardSelector;
@@ -67,7 +68,8 @@ public record NodeParts(
                         quotas,
                         new Forwarder(config, environment),
                         new PendingRoom("parked", limits.count(Limit.MAX_PARKED), limits.get(Limit.MAX_PARKED_BYTES))),
-                new NodeRoutes(leads, leaders, addresses, new ForeignBrokers(config, environment)),
+                new NodeRoutes(
+                        leads, leaders, addresses, new GrpcAddresses(config), new ForeignBrokers(config, environment)),
                 new NodeClients(new SharedMemberships(), new ProducerQuestions(first)),
                 new ClusterState(
                         catalog,

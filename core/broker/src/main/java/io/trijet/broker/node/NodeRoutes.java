@@ -4,10 +4,16 @@ package io.trijet.broker.node;
 import io.trijet.broker.foreign.ForeignBrokers;
 import io.trijet.shard.leader.ShardLeaders;
 import io.trijet.shard.route.ClientAddresses;
+import io.trijet.shard.route.GrpcAddresses;
 import io.trijet.shard.route.KnownLeaders;
 
 /// Leaders of all shards, and the addresses at which clients reach them.
 ///
 /// `leads` is what the shards of this node know of their leaders; each writes its own. `leaders` are these and
 /// what other members say of theirs. `foreign` are brokers of other clusters.
-public record NodeRoutes(ShardLeaders leads, KnownLeaders leaders, ClientAddresses addresses, ForeignBrokers foreign) {}
+public record NodeRoutes(
+        ShardLeaders leads,
+        KnownLeaders leaders,
+        ClientAddresses addresses,
+        GrpcAddresses grpc,
+        ForeignBrokers foreign) {}

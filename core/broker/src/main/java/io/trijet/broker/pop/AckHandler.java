@@ -2,10 +2,10 @@
 package io.trijet.broker.pop;
 
 import io.trijet.broker.feature.Feature;
-import io.trijet.protocol.Fields;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.message.ReceiptHandle;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -18,6 +18,7 @@ import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +35,13 @@ public final class AckHandler implements Feature {
 
     private static final String LOST = "leadership was lost while messages were acknowledged";
 
+    private record Waiting(Exchange exchange, Result result) {}
+
     private final ShardContext context;
     private final PopParts parts;
     private final PopHandler pops;
     private final List<GroupOffset> done = new ArrayList<>();
-    private final List<Exchange> waiting = new ArrayList<>();
+    private final List<Waiting> waiting = new ArrayList<>();
 
     public AckHandler(ShardContext context, PopParts parts, PopHandler pops) {
         this.context = context;
@@ -57,10 +60,10 @@ public final class AckHandler implements Feature {
         var message = new GroupOffset(ack.group(), new QueueKey(ack.topic(), ack.queueId()), ack.queueOffset());
         var fault = fault(message, ack.handle().map(ReceiptHandle::poppedMillis));
         if (fault != null) exchange.answer(fault);
-        else gather(List.of(message), exchange);
+        else gather(List.of(message), new Waiting(exchange, Response.ok()));
     }
 
-    /// Those with a spent handle are left out, as in RocketMQ: the answer is one for all.
+    /// Those with a spent handle are left out, as in RocketMQ; the result names their entries.
     private void acknowledgeAll(Request.AcknowledgeBatch request, Exchange exchange) {
         long count = 0;
         for (var entry : request.batch().entries()) count += entry.messages().cardinality();
@@ -70,15 +73,25 @@ public final class AckHandler implements Feature {
                     "the batch acknowledges " + count + " messages, and may have " + MAX_BATCH_MESSAGES);
             return;
         }
+        if (!parts.leadership().isHere()) {
+            exchange.refuse(
+                    ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());
+            return;
+        }
         var messages = new ArrayList<GroupOffset>();
-        for (var entry : request.batch().entries()) {
+        var spent = new BitSet();
+        var entries = request.batch().entries();
+        for (int index = 0; index < entries.size(); index++) {
+            var entry = entries.get(index);
             var queue = new QueueKey(entry.topic(), entry.queueId());
+            int before = messages.size();
             entry.messages().stream()
                     .mapToObj(bit -> new GroupOffset(entry.group(), queue, entry.firstOffset() + bit))
                     .filter(message -> fault(message, Optional.of(entry.poppedMillis())) == null)
                     .forEach(messages::add);
+            if (messages.size() - before < entry.messages().cardinality()) spent.set(index);
         }
-        gather(messages, exchange);
+        gather(messages, new Waiting(exchange, new Result.Acknowledged(spent)));
     }
 
     /// Why the handle does not stand for the message; null if it does, or if the message is done with already: an
@@ -104,25 +117,26 @@ public final class AckHandler implements Feature {
                                 + " was given to another consumer, or to none");
     }
 
-    private void gather(List<GroupOffset> messages, Exchange exchange) {
+    private void gather(List<GroupOffset> messages, Waiting request) {
         if (!parts.pending().hasRoom(0)) {
-            exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes wait to become safe; try again");
+            request.exchange.refuse(
+                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes wait to become safe; try again");
             return;
         }
         if (waiting.isEmpty()) context.lane().defer(this::write);
         done.addAll(messages);
-        waiting.add(exchange);
+        waiting.add(request);
     }
 
     private void write() {
         var messages = List.copyOf(done);
-        var exchanges = List.copyOf(waiting);
+        var requests = List.copyOf(waiting);
         done.clear();
         waiting.clear();
-        Exchange.guardAll(exchanges, () -> write(messages, exchanges));
+        Exchange.guardAll(requests.stream().map(Waiting::exchange).toList(), () -> write(messages, requests));
     }
 
-    private void write(List<GroupOffset> messages, List<Exchange> exchanges) {
+    private void write(List<GroupOffset> messages, List<Waiting> requests) {
         int from = 0;
         // If these are rejected, so is the last record.
         for (; messages.size() - from > MAX_RECORD_MESSAGES; from += MAX_RECORD_MESSAGES)
@@ -133,10 +147,10 @@ public final class AckHandler implements Feature {
         boolean isProposed = parts.machine()
                 .propose(
                         new StateChange.Acknowledged(messages.subList(from, messages.size())),
-                        outcome -> exchanges.forEach(
-                                exchange -> exchange.endStored(outcome, LOST, () -> exchange.answer(Response.ok()))));
+                        outcome -> requests.forEach(each ->
+                                each.exchange.endStored(outcome, LOST, () -> each.exchange.answer(each.result))));
         if (isProposed) messages.forEach(pops::ended);
-        else exchanges.forEach(exchange -> exchange.abandon(LOST));
+        else requests.forEach(each -> each.exchange.abandon(LOST));
     }
 
     /// The message gets a new handle; the old one is spent.
@@ -162,16 +176,12 @@ public final class AckHandler implements Feature {
         long due = next + invisible;
         int attempt = change.isUntried() ? Math.max(0, before.attempt() - 1) : before.attempt();
         var after = new Delivery(message.queueOffset(), 1, attempt, popped, due, before.attemptId());
-        var fields = Fields.builder()
-                .add("popTime", popped)
-                .add("invisibleTime", invisible)
-                .add("reviveQid", ReceiptHandle.REVIVE_QUEUE)
-                .build();
         boolean isProposed = parts.machine()
                 .propose(
                         new StateChange.InvisibleUntil(
                                 List.of(new GroupDelivery(message.group(), message.queue(), after))),
-                        outcome -> exchange.endStored(outcome, LOST, () -> exchange.answer(Response.ok(fields))));
+                        outcome -> exchange.endStored(
+                                outcome, LOST, () -> exchange.answer(new Result.Invisible(popped, invisible))));
         if (isProposed) pops.visibleAt(new PendingPop.Key(change.group(), change.topic()), due);
         else
             exchange.refuse(

@@ -2,10 +2,9 @@
 package io.trijet.broker.pop;
 
 import io.trijet.broker.group.SubscriptionGroups;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.Frame;
-import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.state.Delivery;
@@ -21,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -136,35 +136,25 @@ final class DeadDeliveries {
             else sentBack.remove(message); // It is not known to be safe yet: the next pop tries again.
             return;
         }
-        var fields = Fields.builder()
-                .add("offset", parts.writer().physicalOffset(entry.get().position()))
-                .add("group", message.group())
-                .add("delayLevel", delayLevel)
-                .add("originTopic", message.queue().topic())
-                .build();
-        parts.router()
-                .ask(
-                        context.number(),
-                        RequestCode.CONSUMER_SEND_MSG_BACK,
-                        fields,
-                        context.config().own().broker(),
-                        context.lane(),
-                        answer -> {
-                            heard(message, answer);
-                            scheduleStep();
-                        });
+        var request = new Request.SendBack(
+                parts.writer().physicalOffset(entry.get().position()),
+                message.group(),
+                delayLevel,
+                Optional.of(message.queue().topic()),
+                OptionalInt.empty());
+        parts.router().submit(request, context.number(), context.lane(), result -> {
+            sentBack(message, result);
+            scheduleStep();
+        });
     }
 
-    private void heard(GroupOffset message, Optional<Frame> answer) {
-        if (answer.isPresent() && answer.get().code() == ResponseCode.SUCCESS) {
+    private void sentBack(GroupOffset message, Result result) {
+        if (result.code() == ResponseCode.SUCCESS) {
             end(message);
             return;
         }
         sentBack.remove(message); // The next pop tries again.
-        logger.warn(
-                "a popped message that failed cannot be sent back yet: {} answer={}",
-                message,
-                answer.map(Frame::remark).orElse("none"));
+        logger.warn("a popped message that failed cannot be sent back yet: {} answer={}", message, result.remark());
     }
 
     private void end(GroupOffset message) {

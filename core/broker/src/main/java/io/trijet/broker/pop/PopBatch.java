@@ -1,21 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pop;
 
-import io.trijet.protocol.Fields;
 import io.trijet.protocol.Request;
-import io.trijet.protocol.Response;
-import io.trijet.protocol.message.ReceiptHandle;
+import io.trijet.protocol.Result;
 import io.trijet.shard.state.Delivery;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateChange.GroupDelivery;
 import io.trijet.shard.state.StateChange.GroupOffset;
 import io.trijet.storage.index.QueueKey;
-import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /// Messages that one pop gets, the change of state that says so, and the answer.
 final class PopBatch {
@@ -28,11 +24,13 @@ final class PopBatch {
     private final Request.Pop pop;
     private final Room room;
     private final long poppedMillis;
+    private final boolean isByPriority;
     private final List<GroupOffset> next = new ArrayList<>();
     private final List<PoppedMessage> messages = new ArrayList<>();
     private long bytes;
 
-    PopBatch(Request.Pop pop, Room room, long poppedMillis) {
+    PopBatch(Request.Pop pop, Room room, long poppedMillis, boolean isByPriority) {
+        this.isByPriority = isByPriority;
         this.pop = pop;
         this.room = room;
         this.poppedMillis = poppedMillis;
@@ -102,39 +100,17 @@ final class PopBatch {
                 pop.ordered() ? pop.attemptId() : "");
     }
 
-    /// From its fields clients build the receipt handles. `left`: messages that nobody has popped yet.
-    Response answer(long left) {
-        messages.sort(BY_PLACE);
-        var starts = new ArrayList<String>();
-        var places = new ArrayList<String>();
-        messages.stream()
-                .collect(Collectors.groupingBy(
-                        PoppedMessage::queue,
-                        TreeMap::new,
-                        Collectors.mapping(message -> Long.toString(message.queueOffset()), Collectors.toList())))
-                .forEach((queue, offsets) -> {
-                    var begin = ReceiptHandle.RETRY_MARK + " " + queue.queueId() + " ";
-                    starts.add(begin + offsets.getFirst());
-                    places.add(begin + String.join(",", offsets));
-                });
-        var fields = Fields.builder()
-                .add("popTime", poppedMillis)
-                .add("invisibleTime", pop.invisibleMillis())
-                .add("reviveQid", ReceiptHandle.REVIVE_QUEUE)
-                .add("restNum", left)
-                .add("startOffsetInfo", String.join(";", starts))
-                .add("msgOffsetInfo", String.join(";", places))
-                .build();
-        return new Response(0, null, fields, joined());
-    }
-
-    private MemorySegment joined() {
-        var all = MemorySegment.ofArray(new byte[Math.toIntExact(bytes)]);
-        long at = 0;
-        for (var message : messages) {
-            MemorySegment.copy(message.bytes(), 0, all, at, message.bytes().byteSize());
-            at += message.bytes().byteSize();
-        }
-        return all;
+    /// Queue by queue; by priority, in the order in which the queues were visited. `left`: messages that nobody has
+    /// popped yet.
+    Result.Popped result(long left) {
+        var ranks = new HashMap<QueueKey, Integer>();
+        if (isByPriority) for (var message : messages) ranks.putIfAbsent(message.queue(), ranks.size());
+        messages.sort(Comparator.<PoppedMessage>comparingInt(message -> ranks.getOrDefault(message.queue(), 0))
+                .thenComparing(BY_PLACE));
+        return new Result.Popped(
+                poppedMillis,
+                pop.invisibleMillis(),
+                left,
+                messages.stream().map(PoppedMessage::bytes).toList());
     }
 }

@@ -4,10 +4,10 @@ package io.trijet.broker.pop;
 import io.trijet.broker.feature.Feature;
 import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.pop.PopSearch.Outcome;
-import io.trijet.protocol.Fields;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
@@ -143,7 +143,7 @@ public final class PopHandler implements Feature {
 
     /// Begins a search. True if the pop got an answer, or will get one without waiting for messages.
     private boolean serve(PendingPop pop) {
-        var search = source.search(pop);
+        var search = source.search(pop, groups.config(pop.request().group()));
         // The first step of an SQL filter is as expensive as any other, and many pops can arrive in one pass.
         if (pop.filter().isEmpty() || !waiting.hasSearches()) return step(search, false);
         pause(search);
@@ -205,7 +205,7 @@ public final class PopHandler implements Feature {
                         begunNanos);
         context.meter().add(BrokerMetric.MESSAGES_OUT, batch.count());
         context.meter().add(BrokerMetric.MESSAGE_BYTES_OUT, batch.bytes());
-        var answer = whenStored(pop.exchange(), () -> pop.exchange().answer(batch.answer(source.left(request))));
+        var answer = whenStored(pop.exchange(), () -> pop.exchange().answer(batch.result(source.left(request))));
         AppendListener waiter = outcome -> {
             memory.release(batch.bytes());
             answer.told(outcome);
@@ -216,11 +216,7 @@ public final class PopHandler implements Feature {
     }
 
     private static void answer(PendingPop question, boolean hasMessage, boolean isFull) {
-        var fields = Fields.builder()
-                .add("hasMsg", hasMessage)
-                .add("pollingFull", isFull)
-                .build();
-        question.exchange().answer(Response.ok(fields));
+        question.exchange().answer(new Result.Available(hasMessage, isFull));
     }
 
     /// Gives the group its start offsets. They become safe before it pops, or a new leader might start it further on.

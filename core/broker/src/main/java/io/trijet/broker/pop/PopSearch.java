@@ -27,18 +27,24 @@ final class PopSearch {
     }
 
     private final PendingPop pop;
+    private final boolean isByPriority;
     private int position;
     private int idleQueues;
     /// How often pops of the group and topic had been woken when the search first yielded; negative until then.
     private long wakeUps = -1;
 
-    PopSearch(PendingPop pop, int position) {
+    PopSearch(PendingPop pop, int position, boolean isByPriority) {
+        this.isByPriority = isByPriority;
         this.pop = pop;
         this.position = position;
     }
 
     PendingPop pop() {
         return pop;
+    }
+
+    boolean isByPriority() {
+        return isByPriority;
     }
 
     /// The index of the next of `count` queues to visit.

@@ -3,6 +3,7 @@ package io.trijet.broker.pop;
 
 import io.trijet.broker.pop.PopSearch.Outcome;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.body.GroupConfig;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
@@ -41,8 +42,20 @@ final class PopSource {
         room = new PopBatch.Room(limits.count(Limit.MAX_PULL_MESSAGES), limits.count(Limit.MAX_PULL_BYTES));
     }
 
-    PopSearch search(PendingPop pop) {
-        return new PopSearch(pop, turn++);
+    PopSearch search(PendingPop pop, GroupConfig group) {
+        var request = pop.request();
+        var topic = parts.topics().find(request.topic());
+        if (topic == null
+                || pop.onlyTells()
+                || !PriorityRule.isByPriority(
+                        request, topic, group, context.environment().randomness()))
+            return new PopSearch(pop, turn++, false);
+        var given = machine.state()
+                .deliveriesOf(request.group())
+                .subMap(new QueueKey(topic.name(), 0), new QueueKey(topic.name(), Integer.MAX_VALUE));
+        boolean isOverdue =
+                PriorityRule.isOverdue(given.values(), parts.timers().clock().wallMillis());
+        return new PopSearch(pop, isOverdue ? topic.readQueues() : 0, true);
     }
 
     /// Without `mayTakeNew` it finds only messages that were popped before.
@@ -50,28 +63,49 @@ final class PopSource {
         var pop = search.pop();
         var request = pop.request();
         var answer = new PopBatch.Room(Math.clamp(request.maxMessages(), 1, room.messages()), room.bytes());
-        var step = new Step(pop, new PopBatch(request, answer, nowMillis), new StepBudget(answer), nowMillis);
+        var step = new Step(
+                pop,
+                new PopBatch(request, answer, nowMillis, search.isByPriority()),
+                new StepBudget(answer),
+                nowMillis);
         int own = ownQueueCount(request);
-        int count = own + retries.queueCount(request);
-        // A queue is visited once in a step: the state does not know yet what the batch has.
-        for (int visits = 0; visits < count && !search.isExhausted(count) && step.mayGoOn(); visits++) {
+        int aliases = retries.queueCount(request);
+        int count = own + aliases + (search.isByPriority() ? own : 0);
+        // Nothing is visited twice in a step: the state does not know yet what the batch has.
+        for (int visits = 0; visits < count && !search.isExhausted(count) && step.mayVisitAnother(); visits++) {
             int index = search.nextQueue(count);
-            var queue = index < own ? ownQueue(request, index) : RetryQueues.alias(request.topic(), index - own);
+            var queue = queueAt(search, index, own, aliases);
             step.budget.spendItems(1);
             if (index < own && offsets.next(request.group(), queue).isEmpty())
                 return step.foundOr(new Outcome.Unstarted());
             if (pop.onlyTells() && hasAny(step, queue)) return new Outcome.Available();
-            var visit = pop.onlyTells() ? Visit.IDLE : visit(step, queue, mayTakeNew);
+            var visit = Visit.IDLE;
+            if (search.isByPriority() && index < own) visit = mayTakeNew ? takeNew(step, queue) : Visit.IDLE;
+            else if (!pop.onlyTells()) visit = visit(step, queue, mayTakeNew && index < own + aliases);
             if (visit == Visit.REJECTED) return new Outcome.NotLeading();
             search.visited(visit == Visit.HAS_MORE);
         }
         return step.foundOr(search.isExhausted(count) ? new Outcome.Exhausted() : new Outcome.Unfinished());
     }
 
+    /// A search visits the topic's queues, then the aliases of the retry queues. One by priority visits the topic's
+    /// queues from the top for new messages only, and at the end once more for those that come again.
+    private static QueueKey queueAt(PopSearch search, int index, int own, int aliases) {
+        var request = search.pop().request();
+        if (index >= own + aliases) return ownQueue(request, 2 * own + aliases - 1 - index);
+        if (index >= own) return RetryQueues.alias(request.topic(), index - own);
+        return ownQueue(request, search.isByPriority() ? own - 1 - index : index);
+    }
+
     /// What the visits of one step share.
     record Step(PendingPop pop, PopBatch batch, StepBudget budget, long nowMillis) {
         boolean mayGoOn() {
             return !batch.isFull() && !budget.isSpent();
+        }
+
+        /// An ordered pop takes from one queue: a message that keeps failing would hold up all queues of its batch.
+        private boolean mayVisitAnother() {
+            return mayGoOn() && (batch.count() == 0 || !pop.request().ordered());
         }
 
         private Outcome foundOr(Outcome other) {
@@ -103,7 +137,9 @@ final class PopSource {
         }
         boolean isFree = !request.ordered()
                 || machine.state().deliveries(request.group(), queue).isEmpty();
+        boolean isRewound = !isFree && redeliveries.rewind(step, queue);
         redeliveries.take(step, queue);
+        isFree |= isRewound && step.batch.count() > 0;
         return isFree && mayTakeNew && !step.batch.isFull() ? takeNew(step, queue) : Visit.IDLE;
     }
 

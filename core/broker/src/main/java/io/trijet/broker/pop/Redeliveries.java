@@ -15,6 +15,7 @@ import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /// Adds the messages of one queue whose invisible time is over to a pop's batch. The pop's filter does not apply: the
 /// group has accepted them before. Owned by the shard's lane.
@@ -43,6 +44,32 @@ final class Redeliveries {
             // In an ordered queue no message may overtake one that cannot be given now.
             if (!step.mayGoOn() || (pop.ordered() && !isComplete)) return;
         }
+    }
+
+    /// For an ordered group whose time is over in this queue: it continues at its first message that is not
+    /// acknowledged. Those behind it are new again, acknowledged or not, so none overtakes it, and only it uses up
+    /// attempts. False if the time is not over.
+    boolean rewind(Step step, QueueKey queue) {
+        var group = step.pop().request().group();
+        var machine = parts.machine();
+        var given = List.copyOf(machine.state().deliveries(group, queue).all());
+        if (!given.stream().allMatch(delivery -> PopRules.isOver(delivery, step.nowMillis()))) return false;
+        long second = given.stream().mapToLong(Delivery::firstOffset).min().orElseThrow() + 1;
+        // First the offset: if only that becomes safe, the next pop does the rest.
+        boolean isAhead = machine.offset(group, queue).orElse(second) > second;
+        if (isAhead
+                && !machine.propose(
+                        new StateChange.Popped(List.of(new GroupOffset(group, queue, second)), List.of()),
+                        AppendListener.NOBODY)) return false;
+        for (var delivery : given) {
+            var behind = LongStream.range(Math.max(second, delivery.firstOffset()), delivery.end())
+                    .filter(delivery::contains)
+                    .mapToObj(offset -> new GroupOffset(group, queue, offset))
+                    .toList();
+            if (!behind.isEmpty() && !machine.propose(new StateChange.Acknowledged(behind), AppendListener.NOBODY))
+                return false;
+        }
+        return true;
     }
 
     private static List<Delivery> due(QueueDeliveries given, long nowMillis) {

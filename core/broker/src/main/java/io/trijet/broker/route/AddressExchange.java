@@ -2,19 +2,23 @@
 package io.trijet.broker.route;
 
 import io.trijet.broker.feature.Feature;
+import io.trijet.environment.Address;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.route.ClientAddresses;
+import io.trijet.shard.route.GrpcAddresses;
 import java.lang.foreign.MemorySegment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Tells the other members at which addresses clients reach this node's shards, and hears theirs.
+/// Tells the other members at which addresses clients reach this node's shards and its gRPC port, and receives theirs.
 ///
 /// Owned by the first shard's lane. Whoever is connected is told, and asked until it answers, and again when this node
 /// has got a shard. A member of an earlier version does not listen on this channel and never answers: it is asked a
@@ -28,12 +32,19 @@ public final class AddressExchange implements Feature {
 
     private final ShardContext context;
     private final ClientAddresses addresses;
+    private final GrpcAddresses grpc;
+    private final FeatureLevel level;
     private final Network network;
     /// How often a member was asked since it was connected and has not answered.
     private final Map<NodeId, Integer> asked = new HashMap<>();
     private final Set<NodeId> connected = new TreeSet<>();
 
-    public AddressExchange(ShardContext context, ClientAddresses addresses) {
+    /// The gRPC address in this node's messages.
+    private Optional<Address> advertised = Optional.empty();
+
+    public AddressExchange(ShardContext context, ClientAddresses addresses, GrpcAddresses grpc, FeatureLevel level) {
+        this.grpc = grpc;
+        this.level = level;
         this.context = context;
         this.addresses = addresses;
         network = context.environment().network();
@@ -47,6 +58,15 @@ public final class AddressExchange implements Feature {
     @Override
     public void shardAdded() {
         addresses.tell(context.config().self(), context.config().shardAddresses());
+        connected.forEach(this::askAnew);
+    }
+
+    /// The port opens after the node has started, and members of earlier versions could not read its address.
+    @Override
+    public void everySecond() {
+        var own = grpc.own().filter(_ -> level.current() >= FeatureLevel.SESSIONS);
+        if (own.equals(advertised)) return;
+        advertised = own;
         connected.forEach(this::askAnew);
     }
 
@@ -71,7 +91,7 @@ public final class AddressExchange implements Feature {
     private void send(NodeId member, boolean isQuestion) {
         var own = context.config().shardAddresses();
         var message = new AddressMessage(
-                isQuestion, own.isEmpty() ? List.of(context.config().own().broker()) : own);
+                isQuestion, own.isEmpty() ? List.of(context.config().own().broker()) : own, advertised);
         network.send(member, CHANNEL, message.encode(), MemorySegment.NULL);
     }
 
@@ -85,6 +105,7 @@ public final class AddressExchange implements Feature {
             }
             asked.remove(from);
             addresses.tell(from, news.get().addresses());
+            news.get().grpc().ifPresent(address -> grpc.report(from, address));
             if (news.get().isQuestion()) send(from, false);
         }
 

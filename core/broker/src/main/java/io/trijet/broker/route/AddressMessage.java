@@ -12,8 +12,10 @@ import java.util.Optional;
 /// Message with the addresses at which clients reach a member's shards, in the order of their numbers.
 /// A question asks the receiver for the same.
 ///
-/// Text in UTF-8: `1` for a question or `0`, then a blank and `host:port` for each shard.
-record AddressMessage(boolean isQuestion, List<Address> addresses) {
+/// Text in UTF-8: `1` for a question or `0`, then a blank and `host:port` for each shard. From feature
+/// level 4 on, `grpc=host:port` follows if the member has a gRPC port.
+record AddressMessage(boolean isQuestion, List<Address> addresses, Optional<Address> grpc) {
+    private static final String GRPC = "grpc=";
     private static final int LONGEST = 16_384;
 
     AddressMessage {
@@ -23,6 +25,7 @@ record AddressMessage(boolean isQuestion, List<Address> addresses) {
     MemorySegment encode() {
         var text = new StringBuilder(isQuestion ? "1" : "0");
         for (var address : addresses) text.append(' ').append(address);
+        grpc.ifPresent(address -> text.append(' ').append(GRPC).append(address));
         return MemorySegment.ofArray(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -33,11 +36,15 @@ record AddressMessage(boolean isQuestion, List<Address> addresses) {
         boolean isQuestion = words[0].equals("1");
         if (!isQuestion && !words[0].equals("0")) return Optional.empty();
         var addresses = new ArrayList<Address>();
+        Optional<Address> grpc = Optional.empty();
         try {
-            for (int i = 1; i < words.length; i++) addresses.add(Address.parse(words[i]));
+            for (int i = 1; i < words.length; i++) {
+                if (words[i].startsWith(GRPC)) grpc = Optional.of(Address.parse(words[i].substring(GRPC.length())));
+                else addresses.add(Address.parse(words[i]));
+            }
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
-        return Optional.of(new AddressMessage(isQuestion, addresses));
+        return Optional.of(new AddressMessage(isQuestion, addresses, grpc));
     }
 }

@@ -9,6 +9,7 @@ import io.trijet.protocol.Permission;
 import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.body.NameList;
@@ -125,8 +126,7 @@ public final class NameServer implements Feature {
                 ? routes.ofFifo(fifo.queues(request.topic()), elsewhere, closed.names(), order)
                 : routes.of(onEach, elsewhere, closed.names(), order);
         var original = request.ownBrokers() ? fifo.original(request.topic()) : Optional.<QueueSet>empty();
-        var fields = original.map(set -> Fields.of(QueueSet.ORIGINAL_FIELD, set.toString()));
-        exchange.answer(new Response(ResponseCode.SUCCESS, null, fields.orElse(Fields.NONE), route.encode()));
+        exchange.answer(new Result.Routed(route, original));
     }
 
     /// True while this node does not know all brokers: a client keeps the route that it has, and asks another name

@@ -4,6 +4,7 @@ package io.trijet.broker.send;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
+import io.trijet.protocol.ResultCodec;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.PropertyNames;
 import io.trijet.protocol.message.UniqueIds;
@@ -33,7 +34,7 @@ public final class BrokerProperties {
     public BrokerProperties(String cluster, UniqueIds ids, Clock clock, Lane lane) {
         this.constant = MessageProperties.NONE
                 .edit()
-                .set(PropertyNames.REGION, SendAnswer.REGION)
+                .set(PropertyNames.REGION, ResultCodec.REGION)
                 .set(PropertyNames.TRACE_ON, "true")
                 .set(PropertyNames.CLUSTER, cluster)
                 .build();

@@ -50,7 +50,7 @@ final class MessageDrafts {
     /// Throws `IllegalMessageException`, and `MalformedMessageException` for a batch that cannot be opened.
     List<MessageDraft> of(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId) {
         var topic = accept.topic().name();
-        if (send.isBatch()) return batch(send, bornHost, topic, queueId);
+        if (send.isBatch()) return batch(send, bornHost, accept, queueId);
         var given = Names.isRetryTopic(send.topic()) ? retried(send.properties(), accept) : send.properties();
         var part = new BatchBody.Part(send.flag(), send.body(), brokerProperties.on(given));
         var message = draft(send, bornHost, topic, queueId, part);
@@ -75,14 +75,14 @@ final class MessageDrafts {
         return editor.build();
     }
 
-    private List<MessageDraft> batch(Request.Send send, WireHost bornHost, String topic, int queueId) {
+    private List<MessageDraft> batch(Request.Send send, WireHost bornHost, Decision.Accept accept, int queueId) {
         var parts = BatchBody.split(send.body(), limits.batchMessages());
         var drafts = new ArrayList<MessageDraft>(parts.size());
         for (var part : parts) {
-            var illegal = SendRules.illegalPart(part.properties(), limits, clock.wallMillis());
+            var illegal = SendRules.illegalPart(part.properties(), accept, limits, clock.wallMillis());
             if (illegal != null) throw new IllegalMessageException(illegal);
             var stamped = new BatchBody.Part(part.flag(), part.body(), brokerProperties.on(part.properties()));
-            drafts.add(draft(send, bornHost, topic, queueId, stamped));
+            drafts.add(draft(send, bornHost, accept.topic().name(), queueId, stamped));
         }
         return drafts;
     }

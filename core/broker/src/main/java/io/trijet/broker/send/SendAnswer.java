@@ -1,19 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.send;
 
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.Exchange;
+import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
 /// Answers a producer once the outcome of its messages is known. Message ids are created for the answer.
 final class SendAnswer implements AppendListener {
-    static final String REGION = "DefaultRegion";
 
     private final Exchange exchange;
     private final int queueId;
@@ -51,24 +50,9 @@ final class SendAnswer implements AppendListener {
     }
 
     private void answer(int code, @Nullable String remark) {
-        var fields = Fields.builder()
-                .add("msgId", messageIds(stored))
-                .add("queueId", queueId)
-                .add("queueOffset", stored.firstQueueOffset())
-                .add("MSG_REGION", REGION)
-                .add("TRACE_ON", "true");
-        if (transactionId != null) fields.add("transactionId", transactionId);
-        if (recallHandle != null) fields.add("recallHandle", recallHandle);
-        exchange.answer(new Response(code, remark, fields.build(), Response.NO_BODY));
-    }
-
-    private static String messageIds(MessageWriter.Stored where) {
-        var first = MessageId.encode(where.storeHost(), where.physicalOffset(0));
-        if (where.count() == 1) return first;
-        var ids = new StringBuilder(first);
-        for (int i = 1; i < where.count(); i++) {
-            ids.append(',').append(MessageId.encode(where.storeHost(), where.physicalOffset(i)));
-        }
-        return ids.toString();
+        var ids = new ArrayList<MessageId>(stored.count());
+        for (int i = 0; i < stored.count(); i++) ids.add(new MessageId(stored.storeHost(), stored.physicalOffset(i)));
+        exchange.answer(
+                new Result.Sent(code, remark, queueId, stored.firstQueueOffset(), ids, transactionId, recallHandle));
     }
 }

@@ -17,7 +17,9 @@ import io.trijet.shard.timer.DelayLimits;
 import io.trijet.shard.timer.DelayRules;
 import io.trijet.shard.timer.Schedule;
 import io.trijet.shard.timer.WaitingMessage;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a send is accepted and to which queue it goes, with the checks of RocketMQ's
@@ -26,7 +28,9 @@ public final class SendRules {
     static final int READ_WRITE = Permission.READ_WRITE;
 
     /// One pass over the properties tells the ordinary message from the others.
-    private static final String[] NOT_ORDINARY = {PropertyNames.PRIORITY, PropertyNames.LITE_TOPIC};
+    private static final String[] NOT_ORDINARY = {
+        PropertyNames.PRIORITY, PropertyNames.LITE_TOPIC, PropertyNames.MULTI_DISPATCH
+    };
 
     private SendRules() {}
 
@@ -153,11 +157,29 @@ public final class SendRules {
             return new Decision.Refuse(ResponseCode.MESSAGE_ILLEGAL, "a batch cannot be sent to a retry topic");
         }
         // A consumer gives back what it got, with what the broker added.
-        var illegal = isRetry ? null : illegalBody(send, facts.limits());
-        if (illegal == null && !isRetry) illegal = illegalProperties(send.properties(), facts.limits());
-        return illegal == null
-                ? schedule(send, accept, facts, isRetry)
-                : new Decision.Refuse(ResponseCode.MESSAGE_ILLEGAL, illegal.why, illegal.reason);
+        if (isRetry) return schedule(send, accept, facts, true);
+        var properties = send.properties();
+        boolean isOrdinary = !properties.containsAny(NOT_ORDINARY);
+        var illegal = illegalBody(send, facts.limits());
+        if (illegal == null) illegal = illegalSize(properties, facts.limits());
+        if (illegal == null && !isOrdinary) illegal = unsupported(properties);
+        if (illegal != null) return new Decision.Refuse(ResponseCode.MESSAGE_ILLEGAL, illegal.why, illegal.reason);
+        int queueId =
+                isOrdinary ? accept.queueId() : priorityQueue(properties, topic).orElse(accept.queueId());
+        return schedule(send, new Decision.Accept(topic, accept.isNew(), queueId), facts, false);
+    }
+
+    /// A priority is a queue id, whatever queue the sender chose; those above the last queue share it. RocketMQ takes
+    /// anything but a number from 0 on for none, and ignores it beside a delay, a message group or a transaction.
+    private static OptionalInt priorityQueue(MessageProperties properties, TopicConfig topic) {
+        var text = properties.get(PropertyNames.PRIORITY).orElse("");
+        boolean counts = text.matches("[0-9]{1,10}")
+                && !WaitingMessage.isAskedFor(properties)
+                && !properties.contains(PropertyNames.SHARDING_KEY)
+                && !isTransactional(properties);
+        return counts
+                ? OptionalInt.of((int) Math.min(Long.parseLong(text), Math.max(0, topic.writeQueues() - 1)))
+                : OptionalInt.empty();
     }
 
     /// When the message is delivered. Dead letters do not wait.
@@ -166,7 +188,12 @@ public final class SendRules {
             boolean waits = facts.tooNew() == null
                     && !Names.isDeadLetterTopic(accept.topic().name());
             if (!waits) return accept;
-            return accept.at(DelayRules.retry(send.properties(), facts.delays(), facts.nowMillis()));
+            return accept.at(DelayRules.retry(
+                    send.properties(),
+                    send.reconsumeTimes(),
+                    Objects.requireNonNull(facts.retryGroup()),
+                    facts.delays(),
+                    facts.nowMillis()));
         }
         if (facts.tooNew() != null && isHalf(send))
             return new Decision.Refuse(ResponseCode.MESSAGE_ILLEGAL, facts.tooNew(), RefusedSends.Reason.TRANSACTIONAL);
@@ -209,9 +236,18 @@ public final class SendRules {
 
     /// What is wrong with the properties of a message in a batch, which is stored with the others or not at all; or
     /// null.
-    static @Nullable Illegal illegalPart(MessageProperties properties, Limits limits, long nowMillis) {
-        var illegal = illegalProperties(properties, limits);
+    static @Nullable Illegal illegalPart(
+            MessageProperties properties, Decision.Accept batch, Limits limits, long nowMillis) {
+        var illegal = illegalSize(properties, limits);
         if (illegal != null) return illegal;
+        if (properties.containsAny(NOT_ORDINARY)) {
+            if (priorityQueue(properties, batch.topic()).orElse(batch.queueId()) != batch.queueId())
+                return new Illegal(
+                        RefusedSends.Reason.PRIORITY,
+                        "a batch is stored in one queue, which is not that of this message's priority: send it alone");
+            illegal = unsupported(properties);
+            if (illegal != null) return illegal;
+        }
         if (isTransactional(properties))
             return new Illegal(
                     RefusedSends.Reason.TRANSACTIONAL, "a transactional message cannot be in a batch: send it alone");
@@ -220,36 +256,25 @@ public final class SendRules {
         return new Illegal(RefusedSends.Reason.DELAYED, "a delayed message cannot be in a batch: send it alone");
     }
 
-    private static @Nullable Illegal illegalProperties(MessageProperties properties, Limits limits) {
-        if (properties.encodedBytes() > limits.propertiesBytes()) {
-            return new Illegal(
-                    RefusedSends.Reason.TOO_LARGE,
-                    "the properties have " + properties.encodedBytes() + " bytes; at most " + limits.propertiesBytes()
-                            + " are accepted");
-        }
-        return properties.containsAny(NOT_ORDINARY) ? notBuilt(properties) : null;
+    private static @Nullable Illegal illegalSize(MessageProperties properties, Limits limits) {
+        if (properties.encodedBytes() <= limits.propertiesBytes()) return null;
+        return new Illegal(
+                RefusedSends.Reason.TOO_LARGE,
+                "the properties have " + properties.encodedBytes() + " bytes; at most " + limits.propertiesBytes()
+                        + " are accepted");
     }
 
-    /// What would have no effect here is refused.
-    private static @Nullable Illegal notBuilt(MessageProperties properties) {
-        if (hasPriority(properties)) {
+    /// What would have no effect here is rejected.
+    private static @Nullable Illegal unsupported(MessageProperties properties) {
+        if (!properties.get(PropertyNames.LITE_TOPIC).orElse("").isBlank())
             return new Illegal(
-                    RefusedSends.Reason.PRIORITY, "priorities of messages are not built yet: send it without one");
-        }
-        if (!properties.get(PropertyNames.LITE_TOPIC).orElse("").isBlank()) {
+                    RefusedSends.Reason.LITE_TOPIC, "lite topics are not supported: send it to an ordinary topic");
+        if (!properties.get(PropertyNames.MULTI_DISPATCH).orElse("").isBlank())
             return new Illegal(
-                    RefusedSends.Reason.LITE_TOPIC, "lite topics are not built yet: send it to an ordinary topic");
-        }
+                    RefusedSends.Reason.LITE_TOPIC,
+                    "light queues (LMQ) are not supported: send it without the property "
+                            + PropertyNames.MULTI_DISPATCH);
         return null;
-    }
-
-    /// RocketMQ takes anything but a number from 0 on for none.
-    private static boolean hasPriority(MessageProperties properties) {
-        try {
-            return Integer.parseInt(properties.get(PropertyNames.PRIORITY).orElse("-1")) >= 0;
-        } catch (NumberFormatException _) {
-            return false;
-        }
     }
 
     /// Whether it waits for its transaction. What consumers send back is through with that.

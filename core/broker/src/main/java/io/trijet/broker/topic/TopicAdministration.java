@@ -165,7 +165,10 @@ public final class TopicAdministration implements Feature {
                         config.limits().count(Limit.MAX_QUEUES_PER_TOPIC),
                         config.settings().protocol())
                 .or(() -> Attributes.OF_TOPIC.fault("topic " + topic.name(), attributesBefore, topic.attributes()))
-                .or(() -> retentionFault(topic.attributes()));
+                .or(() -> retentionFault(topic.attributes()))
+                .or(() -> topic.hasPriorities()
+                        ? level.refusal(FeatureLevel.SESSIONS, "topics with priorities")
+                        : Optional.empty());
     }
 
     private Optional<String> retentionFault(Map<String, String> attributes) {

@@ -393,9 +393,10 @@ final class PopTest {
         acknowledge(repeated, messages(repeated).getFirst());
         world.world.runFor((INVISIBLE_MILLIS + 500) * MILLI);
         var again = pop(fields(0).add("order", true).add("attemptId", "two").build());
-        assertThat(bodies(again)).containsExactly("m1");
+        assertThat(bodies(again)).containsExactly("m1", "m2", "m3");
+        assertThat(messages(again)).extracting(StoredMessage::reconsumeTimes).containsExactly(1, 0, 0);
         acknowledgeAll(again);
-        assertThat(bodies(pop(fields(0).add("order", true).build()))).containsExactly("m2", "m3");
+        assertThat(pop(fields(0).add("order", true).build()).code()).isEqualTo(ResponseCode.POLLING_TIMEOUT);
     }
 
     private void retryAtMost(int times) {

@@ -14,10 +14,13 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.GroupRetryPolicy;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.QueueLockRequest;
 import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.StoredMessage;
@@ -34,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -117,9 +121,28 @@ final class RetryTest {
                         DelayLevels.DEFAULT, Duration.ofDays(3), Optional.of(Duration.ofSeconds(2)), true)));
         var schedule = DelayRules.retry(
                 MessageProperties.of(Map.of("DELAY", "7")),
+                5,
+                GroupConfig.named("g"),
                 fixed.node(0).config.settings().delays(),
                 1_000);
         assertThat(schedule).hasValue(new Schedule(3, 3_000));
+    }
+
+    @Test
+    void a_groups_own_retry_policy_counts_before_the_levels_and_repeats_its_last_delay() {
+        var policy = new GroupRetryPolicy.Customized(List.of(100L, 700L));
+        var group = GroupConfig.named("g")
+                .with(JsonObject.builder()
+                        .put("groupRetryPolicy", policy.toJson())
+                        .build());
+
+        var due = Stream.of(1, 2, 3)
+                .map(retry -> DelayRules.retry(
+                                MessageProperties.of(Map.of("DELAY", "7")), retry, group, DelayLimits.defaults(), 0)
+                        .orElseThrow()
+                        .dueMillis());
+
+        assertThat(due).containsExactly(100L, 700L, 700L);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.broker.send.SendRules.Decision;
 import io.trijet.protocol.Limits;
+import io.trijet.protocol.Permission;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.GroupConfig;
@@ -186,8 +187,7 @@ class SendRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"_SYS_MSG_PRIORITY_, 3, priorities", "_SYS_MSG_PRIORITY_, 0, priorities", "__LITE_TOPIC, l, lite topics"
-    })
+    @CsvSource({"INNER_MULTI_DISPATCH, %LMQ%x, light queues", "__LITE_TOPIC, l, lite topics"})
     void what_would_have_no_effect_is_refused_by_name(String name, String value, String why) {
         properties = MessageProperties.of(Map.of(name, value));
         assertRefused(ResponseCode.MESSAGE_ILLEGAL, why + " ");
@@ -197,9 +197,30 @@ class SendRulesTest {
     }
 
     @Test
-    void a_priority_below_0_is_none() {
-        properties = MessageProperties.of(Map.of("_SYS_MSG_PRIORITY_", "-1"));
-        assertThat(decide()).isInstanceOf(Decision.Accept.class);
+    void a_priority_chooses_the_queue_unless_it_is_no_number_from_0_or_the_message_has_a_group() {
+        var chosen = (Decision.Accept) decide();
+        int last = chosen.topic().writeQueues() - 1;
+        Map.of("1", 1, "9999999999", last, "-1", chosen.queueId(), "high", chosen.queueId())
+                .forEach((priority, queueId) -> {
+                    properties = MessageProperties.of(Map.of("_SYS_MSG_PRIORITY_", priority));
+                    assertThat(((Decision.Accept) decide()).queueId())
+                            .as(priority)
+                            .isEqualTo(queueId);
+                });
+        properties = MessageProperties.of(Map.of("_SYS_MSG_PRIORITY_", "9", "__SHARDINGKEY", "a"));
+        assertThat(decide()).isEqualTo(chosen);
+    }
+
+    @Test
+    void a_batch_takes_a_message_with_a_priority_only_into_that_prioritys_queue() {
+        var topic = TopicConfig.of("T", 4, Permission.READ_WRITE);
+        var part = MessageProperties.of(Map.of("_SYS_MSG_PRIORITY_", "2"));
+
+        assertThat(SendRules.illegalPart(part, new Decision.Accept(topic, false, 2), Limits.DEFAULT, 0))
+                .isNull();
+        assertThat(SendRules.illegalPart(part, new Decision.Accept(topic, false, 1), Limits.DEFAULT, 0)
+                        .reason())
+                .isEqualTo(RefusedSends.Reason.PRIORITY);
     }
 
     @Test

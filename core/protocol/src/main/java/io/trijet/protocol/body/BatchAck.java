@@ -9,7 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /// Acknowledges many popped messages (RocketMQ: `BatchAckMessageRequestBody`).
-public record BatchAck(String broker, List<Entry> entries) {
+public record BatchAck(String broker, List<Entry> entries) implements JsonBody {
     /// Messages of one pop in one queue: bit i stands for the one at `firstOffset + i`.
     public record Entry(
             String group, String topic, int queueId, long firstOffset, long poppedMillis, BitSet messages) {}
@@ -34,6 +34,25 @@ public record BatchAck(String broker, List<Entry> entries) {
                 object.number("so", 0),
                 object.number("pt", 0),
                 bits(object.requiredText("b")));
+    }
+
+    @Override
+    public JsonObject toJson() {
+        return JsonObject.builder()
+                .put("brokerName", broker)
+                .put("acks", entries, BatchAck::toJson)
+                .build();
+    }
+
+    private static JsonObject toJson(Entry entry) {
+        return JsonObject.builder()
+                .put("c", entry.group)
+                .put("t", entry.topic)
+                .put("q", entry.queueId)
+                .put("so", entry.firstOffset)
+                .put("pt", entry.poppedMillis)
+                .put("b", Base64.getEncoder().encodeToString(entry.messages.toByteArray()))
+                .build();
     }
 
     private static BitSet bits(String text) {

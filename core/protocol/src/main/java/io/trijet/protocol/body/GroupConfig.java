@@ -3,8 +3,8 @@ package io.trijet.protocol.body;
 
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
-import io.trijet.protocol.json.MalformedJsonException;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,9 +22,11 @@ public record GroupConfig(
         boolean notifiesChanges,
         int sysFlag,
         int consumeTimeoutMinutes,
+        Optional<GroupRetryPolicy> retryPolicy,
         SortedMap<String, String> attributes)
         implements NamedConfig<GroupConfig> {
-    private static final String CUSTOMIZED = "CUSTOMIZED";
+    private static final JsonObject USUAL_RETRIES =
+            JsonObject.builder().put("type", "CUSTOMIZED").build();
 
     public GroupConfig {
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
@@ -60,12 +62,13 @@ public record GroupConfig(
                 notifiesChanges,
                 sysFlag,
                 consumeTimeoutMinutes,
+                retryPolicy,
                 others);
     }
 
     public static GroupConfig fromJson(JsonValue value) {
         var object = JsonObject.asObject("a group", value);
-        checkRetryPolicy(object);
+
         return new GroupConfig(
                 object.requiredText("groupName"),
                 object.bool("consumeEnable", true),
@@ -79,18 +82,8 @@ public record GroupConfig(
                 object.bool("notifyConsumerIdsChangedEnable", true),
                 object.integer("groupSysFlag", 0),
                 object.integer("consumeTimeoutMinute", 15),
+                object.object("groupRetryPolicy").flatMap(GroupRetryPolicy::fromJson),
                 object.table("attributes"));
-    }
-
-    /// RocketMQ's proxy alone goes by a group's own delays. They are refused rather than forgotten.
-    private static void checkRetryPolicy(JsonObject group) {
-        var policy = group.object("groupRetryPolicy");
-        boolean isUsual = policy.isEmpty()
-                || (policy.get().text("type", CUSTOMIZED).equalsIgnoreCase(CUSTOMIZED)
-                        && policy.get().get("customizedRetryPolicy").isEmpty());
-        if (!isUsual)
-            throw new MalformedJsonException("groupRetryPolicy has no effect here: leave it out, and set"
-                    + " message-delay-level or retry-delay for all groups");
     }
 
     @Override
@@ -106,7 +99,7 @@ public record GroupConfig(
                 .put("groupName", name)
                 .put(
                         "groupRetryPolicy",
-                        JsonObject.builder().put("type", CUSTOMIZED).build())
+                        retryPolicy.map(GroupRetryPolicy::toJson).orElse(USUAL_RETRIES))
                 .put("groupSysFlag", sysFlag)
                 .put("notifyConsumerIdsChangedEnable", notifiesChanges)
                 .put("retryMaxTimes", maxRetries)

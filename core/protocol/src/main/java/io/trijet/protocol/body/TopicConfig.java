@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.body;
 
+import io.trijet.protocol.Attributes;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import java.util.Collection;
@@ -29,7 +30,17 @@ public record TopicConfig(
 
     /// Whether the order of its messages matters: it has the type FIFO, or is an ordered topic.
     public boolean isFifo() {
-        return ordered || "FIFO".equals(attributes.get("message.type"));
+        return ordered || messageType().equals("FIFO");
+    }
+
+    /// Whether its queues stand for priorities, of which consumers that pop get the highest first.
+    public boolean hasPriorities() {
+        return messageType().equals("PRIORITY");
+    }
+
+    /// Its attribute `message.type`; empty if it has none.
+    public String messageType() {
+        return attributes.getOrDefault(Attributes.MESSAGE_TYPE, "");
     }
 
     /// Whether a topic with these settings on its broker names is a FIFO topic.

@@ -22,6 +22,13 @@ public final class PropertyNames {
     /// Messages with the same one are kept in order.
     public static final String SHARDING_KEY = "__SHARDINGKEY";
     public static final String PRIORITY = "_SYS_MSG_PRIORITY_";
+    /// The light queues in which RocketMQ indexes a message as well.
+    public static final String MULTI_DISPATCH = "INNER_MULTI_DISPATCH";
+
+    /// Ours, on a half message: the id of the client that sent it, which is asked about it first.
+    public static final String SENDER = "TRIJET_SENDER";
+
+    public static final String TRACE_CONTEXT = "TRACE_CONTEXT";
     public static final String LITE_TOPIC = "__LITE_TOPIC";
 
     public static final String REAL_TOPIC = "REAL_TOPIC";

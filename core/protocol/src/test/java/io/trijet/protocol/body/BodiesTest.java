@@ -242,16 +242,23 @@ final class BodiesTest {
     }
 
     @Test
-    void a_groups_own_retry_policy_is_refused() {
+    void a_groups_own_retry_policy_is_read_and_written_as_rocketmq_does() {
         var group = new SubscriptionGroupConfig();
         group.setGroupName("cg");
         group.setGroupRetryPolicy(new GroupRetryPolicy());
         assertThat(ours(group)).isEqualTo(GroupConfig.named("cg"));
         group.getGroupRetryPolicy().setType(GroupRetryPolicyType.EXPONENTIAL);
-        assertThatThrownBy(() -> ours(group)).hasMessageContaining("groupRetryPolicy has no effect here");
+        assertThat(ours(group).retryPolicy().orElseThrow().delaysMillis())
+                .startsWith(5_000L, 10_000L)
+                .endsWith(7_200_000L);
         group.getGroupRetryPolicy().setType(GroupRetryPolicyType.CUSTOMIZED);
         group.getGroupRetryPolicy().setCustomizedRetryPolicy(new CustomizedRetryPolicy());
-        assertThatThrownBy(() -> ours(group)).hasMessageContaining("message-delay-level");
+        group.getGroupRetryPolicy().getCustomizedRetryPolicy().setNext(new long[] {100, 2000});
+        var back = RemotingSerializable.fromJson(Json.write(ours(group).toJson()), SubscriptionGroupConfig.class);
+        assertThat(back.getGroupRetryPolicy().getCustomizedRetryPolicy().getNext())
+                .containsExactly(100, 2000);
+        group.getGroupRetryPolicy().getCustomizedRetryPolicy().setNext(new long[] {-1});
+        assertThatThrownBy(() -> ours(group)).hasMessageContaining("a retry policy has 1 to 100 delays");
     }
 
     private static GroupConfig ours(SubscriptionGroupConfig group) {

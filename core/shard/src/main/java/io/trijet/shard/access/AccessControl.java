@@ -13,6 +13,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.RequestSignature;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.SignedText;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.Action;
@@ -26,13 +27,16 @@ import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.AccessMode;
 import io.trijet.shard.config.AccessSettings;
 import io.trijet.shard.request.ArrivedRequest;
+import io.trijet.shard.request.Principal;
 import io.trijet.shard.request.RequestFrames;
+import io.trijet.shard.request.Submission;
 import io.trijet.shard.state.AccessTable;
 import io.trijet.shard.state.SharedCatalog;
 import io.trijet.shard.state.User;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -136,23 +140,38 @@ public final class AccessControl {
     private boolean isTurnedAway(String why, Frame frame, Connection connection) {
         meter.add(BrokerMetric.REQUESTS_DENIED, 1);
         boolean isServed = settings.mode() == AccessMode.PERMISSIVE && !isGuarded(table(), frame.code());
-        log.denied(frame.fields(), frame.code(), connection.remote(), why, isServed);
+        log.denied(frame.fields().get(RequestSignature.ACCESS_KEY), frame.code(), connection.remote(), why, isServed);
         if (!isServed && !frame.isOneWay()) connection.push(FrameCodec.encodeResponse(frame, denied(why)));
         return !isServed;
     }
 
-    /// The request as the user sends it who signed a text, so that it is judged like any other. Nobody admits it
-    /// if the text's signature is not that user's.
-    public Frame signed(Frame request, SignedText by) {
-        if (settings.mode() == AccessMode.DISABLED) return request;
-        var user = table().user(by.user());
-        return Optional.ofNullable(user)
-                .flatMap(known -> signatures.find(known, signature -> signature.isOn(by)))
-                .map(signature -> signature.sign(request, by.user()))
-                .orElseGet(() -> request.withFields(Fields.builder()
-                        .addAll(request.fields())
-                        .add(RequestSignature.ACCESS_KEY, by.user())
-                        .build()));
+    /// Takes in what a version 5 client asks, by the same rules. Empty if it is not served: then it was answered.
+    public Optional<ArrivedRequest> admit(ArrivedRequest request) {
+        if (settings.mode() == AccessMode.DISABLED) return Optional.of(request);
+        var tooEarly = tooEarly();
+        if (tooEarly.isPresent()) {
+            meter.add(BrokerMetric.REQUESTS_TOO_EARLY, 1);
+            request.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, tooEarly.get());
+            return Optional.empty();
+        }
+        var users = table();
+        var sender = Objects.requireNonNull(request.submission());
+        var proof = request.principal().flatMap(Principal::proof);
+        var name = request.user();
+        var user = name == null ? null : users.user(name);
+        var key = Optional.ofNullable(user)
+                .flatMap(known -> signatures.find(known, each -> each.isOn(proof.orElseThrow())));
+        var why = faultOfSender(name, user, each -> key.equals(Optional.of(each)));
+        if (why.isEmpty() && user != null) why = refusal(users, user, request, settings.isAudited());
+        if (why.isPresent()) {
+            meter.add(BrokerMetric.REQUESTS_DENIED, 1);
+            log.denied(name, request.command().code(), request.remote(), why.get(), !isEnforcing());
+            if (isEnforcing()) {
+                request.answer(denied(why.get()));
+                return Optional.empty();
+            }
+        }
+        return Optional.of(request.with(new Submission(sender.principal(), key, sender.reply())));
     }
 
     public boolean isEnforcing() {
@@ -175,8 +194,10 @@ public final class AccessControl {
     }
 
     /// Whether an answer says that the sender may not do it, and not that nobody may.
-    public static boolean isDenial(Frame answer) {
-        return answer.code() == ResponseCode.NO_PERMISSION && answer.fields().get(DENIED) != null;
+    public static boolean isDenial(Result result) {
+        return result instanceof Response answer
+                && answer.code() == ResponseCode.NO_PERMISSION
+                && answer.fields().get(DENIED) != null;
     }
 
     /// Why a request that was admitted by `before`, and waited, is not served now. Of requests without a body.
@@ -199,7 +220,7 @@ public final class AccessControl {
     }
 
     private void denied(ArrivedRequest request, String why) {
-        log.denied(request.fields(), request.command().code(), request.remote(), why, false);
+        log.denied(request.user(), request.command().code(), request.remote(), why, false);
     }
 
     /// Tells that a file in this node's data directory set a super user.

@@ -4,8 +4,6 @@ package io.trijet.shard.access;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.protocol.Command;
-import io.trijet.protocol.Fields;
-import io.trijet.protocol.RequestSignature;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.RequiredAccess;
 import io.trijet.shard.request.ArrivedRequest;
@@ -16,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,12 +42,12 @@ final class AccessLog {
         periodEndNanos = new AtomicLong(clock.nanos());
     }
 
-    void denied(Fields fields, int code, Address remote, String why, boolean isServed) {
+    void denied(@Nullable String user, int code, Address remote, String why, boolean isServed) {
         if (!mayWrite()) return;
         LOG.warn(
                 "{} user={} request={} remote={} reason=\"{}\"",
                 isServed ? "served although denied" : "denied",
-                Objects.requireNonNullElse(fields.get(RequestSignature.ACCESS_KEY), "-"),
+                Objects.requireNonNullElse(user, "-"),
                 Command.of(code).map(Command::name).orElse(Integer.toString(code)),
                 remote,
                 why);

@@ -149,6 +149,15 @@ public final class ClientRegistry {
         return changed;
     }
 
+    /// How long it is until the next client expires, unless it sends a heartbeat.
+    public long untilExpiryNanos(long nowNanos) {
+        long silent = entries.values().stream()
+                .mapToLong(entry -> nowNanos - entry.lastHeardNanos)
+                .max()
+                .orElse(0);
+        return limits.get().expiryNanos - silent;
+    }
+
     /// The connections of a consumer group, in the order they came.
     public List<Connection> consumersOf(String group) {
         return List.copyOf(consumers.getOrDefault(group, Set.of()));

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Clients registered on other nodes, by node and by the name of their connection there.
@@ -61,10 +62,11 @@ public final class RemoteClients {
         return Collections.unmodifiableSet(producers.keySet());
     }
 
-    /// The nodes at which producers of the group are connected.
-    public List<NodeId> nodesOfProducers(String group) {
-        return producers.getOrDefault(group, Map.of()).keySet().stream()
-                .map(Place::node)
+    /// The nodes at which producers of the group with such a client id are connected.
+    public List<NodeId> nodesOfProducers(String group, Predicate<String> isMeant) {
+        return producers.getOrDefault(group, Map.of()).entrySet().stream()
+                .filter(each -> isMeant.test(each.getValue().id()))
+                .map(each -> each.getKey().node())
                 .distinct()
                 .toList();
     }

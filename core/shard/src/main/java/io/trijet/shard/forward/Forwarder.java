@@ -8,6 +8,7 @@ import io.trijet.environment.Meter;
 import io.trijet.environment.Network;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.FrameCodec;
+import io.trijet.protocol.Limits;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
@@ -59,6 +60,7 @@ public final class Forwarder {
     private final PendingRoom room;
     private final long budgetNanos;
     private final long boot;
+    private final Limits frameLimits;
     private final Map<Long, Waiting> waiting = new HashMap<>();
     private final Set<NodeId> connected = new HashSet<>();
     private final ServedRequests served;
@@ -78,6 +80,7 @@ public final class Forwarder {
         var limits = config.limits();
         room = new PendingRoom("forwarded", limits.count(Limit.MAX_FORWARDED), limits.get(Limit.MAX_FORWARDED_BYTES));
         oneWay = new OneWayRequests(limits, meter);
+        frameLimits = config.settings().protocol();
         electsLeaders = config.electsLeaders();
         budgetNanos = limits.get(Limit.REQUEST_BUDGET);
         boot = environment.randomness().nextLong();
@@ -218,7 +221,7 @@ public final class Forwarder {
 
     private void answered(NodeId from, ForwardedMessage.Answer answer) {
         var one = mine(from, answer);
-        if (one != null) one.request.connection().push(answer.frame());
+        if (one != null) one.request.relay(answer.frame(), frameLimits);
     }
 
     private void closed(NodeId from, ForwardedMessage.Closed closed) {

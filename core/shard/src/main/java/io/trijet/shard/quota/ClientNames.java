@@ -7,7 +7,7 @@ import io.trijet.environment.Lane;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The ids of clients by their address, from their heartbeats: requests do not carry them. Any thread.
+/// The ids of remoting clients by their address, from their heartbeats: requests do not carry them. Any thread.
 final class ClientNames {
     private record Named(String id, Connection connection) {}
 
@@ -25,7 +25,7 @@ final class ClientNames {
             connection.onClosed(lane, () -> forget(address, connection));
     }
 
-    /// The calls of a gRPC client are over its address, too, and it may have another stream by now.
+    /// Another connection may have the address by now.
     private void forget(Address address, Connection connection) {
         known.computeIfPresent(address, (_, named) -> named.connection.equals(connection) ? null : named);
     }

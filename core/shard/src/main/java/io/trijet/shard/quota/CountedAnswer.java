@@ -31,8 +31,7 @@ final class CountedAnswer extends AnswerPath {
         client.push(head, body, whenDone);
     }
 
-    /// An answer without messages costs as much as one with one: who asks in a loop is slowed down too.
     private void count(MemorySegment messages) {
-        counter.count(Math.max(1, MessageSizes.count(messages)), messages.byteSize());
+        counter.count(MessageSizes.count(messages), messages.byteSize());
     }
 }

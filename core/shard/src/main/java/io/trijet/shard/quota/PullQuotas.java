@@ -7,6 +7,7 @@ import static io.trijet.protocol.name.QuotaKind.MESSAGES_OUT;
 import io.trijet.environment.Clock;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.shard.request.ArrivedRequest;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.List;
 final class PullQuotas {
     /// One that is ready to wait for messages does so for 15 s, and gives up after 30 s.
     static final long LONGEST_PULL_NANOS = 5 * RateLimit.SECOND;
-    /// Clients of version 5 give up 3 s after the time that they are ready to wait.
+    /// Consumers that pop give up a few seconds after the time that they are ready to wait.
     static final long LONGEST_POP_NANOS = 2 * RateLimit.SECOND;
 
     static final long LONGEST_NANOS = RateLimit.SECOND;
@@ -60,7 +61,13 @@ final class PullQuotas {
         long now = clock.nanos();
         var excess = payers.worst(RATES, now);
         if (excess.isEmpty()) {
-            outcome.serve(request.answeredOver(counted(payers, request)));
+            outcome.serve(counted(payers, request));
+            return;
+        }
+        // A version 5 consumer waits in its session, which knows its deadline and the other broker names.
+        if (request.submission() != null) {
+            excesses.slowed(excess.get(), now);
+            request.answer(new Result.Throttled(excess.get().waitNanos()));
             return;
         }
         long until = now + excess.get().waitNanos();
@@ -69,11 +76,21 @@ final class PullQuotas {
         else outcome.refuse(excess.get());
     }
 
-    private CountedAnswer counted(Payers payers, ArrivedRequest request) {
-        return new CountedAnswer(request.connection(), (messages, bytes) -> {
+    /// An answer without messages costs as much as one with one, so that a client that asks in a loop is slowed down
+    /// too.
+    private ArrivedRequest counted(Payers payers, ArrivedRequest request) {
+        CountedAnswer.Counter counter = (messages, bytes) -> {
             long now = clock.nanos();
-            payers.take(MESSAGES_OUT, messages, now);
+            payers.take(MESSAGES_OUT, Math.max(1, messages), now);
             payers.take(BYTES_OUT, bytes, now);
-        });
+        };
+        var sender = request.submission();
+        if (sender == null) return request.answeredOver(new CountedAnswer(request.connection(), counter));
+        return request.with(sender.replying(result -> {
+            if (result instanceof Result.Popped popped)
+                counter.count(popped.messages().size(), popped.bytes());
+            else counter.count(0, 0);
+            sender.reply().accept(result);
+        }));
     }
 }

@@ -2,7 +2,6 @@
 package io.trijet.shard.quota;
 
 import io.trijet.environment.Clock;
-import io.trijet.protocol.FrameWriter;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.quota.Payers.Excess;
@@ -37,8 +36,8 @@ final class QuotaRefusals {
         var why = "[QUOTA] " + excess.who() + " is above " + excess.kind().key() + " = "
                 + excess.kind().text(excess.limit()) + " at " + where
                 + ": slow down, or ask the cluster's operators for more";
-        var answer = new FrameWriter().response(request.format(), Response.refuse(ResponseCode.SYSTEM_BUSY, why));
-        var client = request.connection();
-        if (!held.hold(now + DELAY_NANOS, answer.byteSize(), () -> client.push(answer))) client.push(answer);
+        var answer = Response.refuse(ResponseCode.SYSTEM_BUSY, why);
+        var bodiless = request.withBody(Response.NO_BODY);
+        if (!held.hold(now + DELAY_NANOS, why.length(), () -> bodiless.answer(answer))) request.answer(answer);
     }
 }

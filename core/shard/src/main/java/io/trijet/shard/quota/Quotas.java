@@ -12,7 +12,7 @@ import io.trijet.protocol.name.SettingScope.Kind;
 import io.trijet.shard.quota.Payers.Excess;
 import io.trijet.shard.quota.Payers.Payer;
 import io.trijet.shard.request.ArrivedRequest;
-import io.trijet.shard.request.InternalConnection;
+import io.trijet.shard.request.Principal;
 import io.trijet.shard.state.SettingsTable;
 import io.trijet.shard.state.SharedCatalog;
 import java.util.ArrayList;
@@ -154,9 +154,13 @@ public final class Quotas {
         var quotas = table;
         var payers = new ArrayList<Payer>(3);
         add(payers, quotas, Kind.USER, asked.request.user(), asked.shard);
-        add(payers, quotas, Kind.CLIENT, clients.at(asked.request.remote()), asked.shard);
+        add(payers, quotas, Kind.CLIENT, clientId(asked.request), asked.shard);
         add(payers, quotas, Kind.TOPIC, asked.topic, asked.shard);
         return new Payers(payers);
+    }
+
+    private @Nullable String clientId(ArrivedRequest request) {
+        return request.principal().map(Principal::clientId).orElseGet(() -> clients.at(request.remote()));
     }
 
     private void add(List<Payer> payers, QuotaTable quotas, Kind kind, @Nullable String name, int shard) {
@@ -183,9 +187,11 @@ public final class Quotas {
             case KNOWN -> true;
             case TOO_MANY -> false;
             case NEW -> {
-                // One that stands for a call of a gRPC client ends with each answer.
-                if (!(request.connection() instanceof InternalConnection))
-                    request.connection().onClosed(lane, () -> open.closed(address));
+                Runnable closed = () -> open.closed(address);
+                request.principal()
+                        .ifPresentOrElse(
+                                sender -> sender.connection().add(lane, closed),
+                                () -> request.connection().onClosed(lane, closed));
                 yield true;
             }
         };

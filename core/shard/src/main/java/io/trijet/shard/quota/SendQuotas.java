@@ -19,6 +19,8 @@ final class SendQuotas {
     /// Official clients give up after 3 s, and send again what they have no answer to.
     static final long LONGEST_NANOS = RateLimit.SECOND;
 
+    private static final int RESULT_BYTES = 200;
+
     private static final List<QuotaKind> RATES = List.of(MESSAGES_IN, BYTES_IN);
 
     private final HeldBack held;
@@ -48,6 +50,11 @@ final class SendQuotas {
         if (excess.isEmpty() || request.isOneWay()) return request;
         excesses.slowed(excess.get(), now);
         long until = now + Math.min(excess.get().waitNanos(), LONGEST_NANOS);
-        return request.answeredOver(new SlowedAnswer(request.connection(), held, until));
+        var sender = request.submission();
+        if (sender == null) return request.answeredOver(new SlowedAnswer(request.connection(), held, until));
+        return request.with(sender.replying(result -> {
+            if (!held.hold(until, RESULT_BYTES, () -> sender.reply().accept(result)))
+                sender.reply().accept(result);
+        }));
     }
 }

@@ -5,20 +5,29 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.protocol.Command;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.FrameWriter;
+import io.trijet.protocol.HeaderEncoding;
+import io.trijet.protocol.Limits;
 import io.trijet.protocol.ReplyFormat;
 import io.trijet.protocol.Request;
+import io.trijet.protocol.RequestEncoder;
 import io.trijet.protocol.RequestSignature;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.ResultCodec;
+import io.trijet.protocol.name.Language;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A request on its way through this node: what is asked, who asks, from where and since when, and how the answer goes
 /// back. Made once where it enters; then routed, forwarded, kept waiting and handled.
 ///
 /// `content` is what `fields` and `body` say. The bytes of `body`, in `content` too, are valid until the call ends that
-/// brought them, except in an `own` copy.
+/// brought them, except in an `own` copy. A request with a `submission` came as a value: it has no fields, and owns its
+/// bytes.
 public record ArrivedRequest(
         Command command,
         Request content,
@@ -26,14 +35,36 @@ public record ArrivedRequest(
         MemorySegment body,
         ReplyFormat format,
         Connection connection,
-        long arrivedNanos) {
+        long arrivedNanos,
+        @Nullable Submission submission) {
     private static final long FORWARDED_HOLD_NANOS = 1_500_000_000L;
     private static final String COMMIT_OFFSET = "commitOffset";
     private static final String SIGNED_COMMIT_OFFSET = "trijetSignedCommitOffset";
 
+    public static ArrivedRequest submitted(
+            Request.Encodable content, Submission submission, Connection connection, long nowNanos) {
+        var language = submission.principal().map(Principal::language).orElse(Language.JAVA);
+        return new ArrivedRequest(
+                RequestEncoder.command(content),
+                content,
+                Fields.NONE,
+                content instanceof Request.Send send ? send.body() : Response.NO_BODY,
+                new ReplyFormat(HeaderEncoding.ROCKETMQ, language, FrameCodec.VERSION, 0, false),
+                connection,
+                nowNanos,
+                submission);
+    }
+
+    /// Empty for a request that came as a frame, and for the node's own.
+    public Optional<Principal> principal() {
+        return submission == null ? Optional.empty() : submission.principal();
+    }
+
     /// Which user it says it is of; null if it is not signed.
     public @Nullable String user() {
-        return fields.get(RequestSignature.ACCESS_KEY);
+        return submission == null
+                ? fields.get(RequestSignature.ACCESS_KEY)
+                : principal().map(Principal::user).orElse(null);
     }
 
     public Address remote() {
@@ -62,34 +93,42 @@ public record ArrivedRequest(
 
     /// The same with bytes of its own, to keep it.
     public ArrivedRequest own() {
-        return body.byteSize() == 0 ? this : withBody(MemorySegment.ofArray(body.toArray(ValueLayout.JAVA_BYTE)));
+        return body.byteSize() == 0 || submission != null
+                ? this
+                : withBody(MemorySegment.ofArray(body.toArray(ValueLayout.JAVA_BYTE)));
     }
 
     public ArrivedRequest withBody(MemorySegment other) {
         var same = content instanceof Request.WithBody view ? view.withBody(other) : content;
-        return new ArrivedRequest(command, same, fields, other, format, connection, arrivedNanos);
+        return new ArrivedRequest(command, same, fields, other, format, connection, arrivedNanos, submission);
     }
 
     /// With more fields, which do not change what is asked.
     public ArrivedRequest withFields(Fields other) {
-        return new ArrivedRequest(command, content, other, body, format, connection, arrivedNanos);
+        return new ArrivedRequest(command, content, other, body, format, connection, arrivedNanos, submission);
     }
 
     /// The same for somebody else, who waits for the answer.
     public ArrivedRequest askedBy(Connection other) {
-        return new ArrivedRequest(command, content, fields, body, format.twoWay(), other, arrivedNanos);
+        return new ArrivedRequest(command, content, fields, body, format.twoWay(), other, arrivedNanos, submission);
     }
 
     /// The same request of the same client, whose answer takes this way to it.
     public ArrivedRequest answeredOver(Connection path) {
-        return new ArrivedRequest(command, content, fields, body, format, path, arrivedNanos);
+        return new ArrivedRequest(command, content, fields, body, format, path, arrivedNanos, submission);
+    }
+
+    /// The same, submitted in another way.
+    public ArrivedRequest with(Submission other) {
+        return new ArrivedRequest(command, content, fields, body, format, connection, arrivedNanos, other);
     }
 
     /// The same after it was made to wait until `nanos`: it is `delayed`, and may take as long as one that arrives
     /// then.
     public ArrivedRequest heldUntil(long nanos) {
         var delayed = delayed();
-        return new ArrivedRequest(command, delayed.content, delayed.fields, body, format, connection, nanos);
+        return new ArrivedRequest(
+                command, delayed.content, delayed.fields, body, format, connection, nanos, submission);
     }
 
     /// The same after later requests may have overtaken it: a pull no longer commits an offset, which could move its
@@ -99,7 +138,8 @@ public record ArrivedRequest(
         var changed = fieldsWithCommitOffset("-1")
                 .add(SIGNED_COMMIT_OFFSET, String.valueOf(fields.get(COMMIT_OFFSET)))
                 .build();
-        return new ArrivedRequest(command, pull.withoutProgress(), changed, body, format, connection, arrivedNanos);
+        return new ArrivedRequest(
+                command, pull.withoutProgress(), changed, body, format, connection, arrivedNanos, submission);
     }
 
     /// With the fields that its sender signed, which `delayed` may have changed. Only to verify the signature again.
@@ -117,8 +157,15 @@ public record ArrivedRequest(
     }
 
     /// Answers at once, where nobody handles it.
-    public void answer(Response response) {
-        if (!isOneWay()) connection.push(new FrameWriter().response(format, response));
+    public void answer(Result result) {
+        if (submission != null) submission.reply().accept(result);
+        else if (!isOneWay()) connection.push(new FrameWriter().response(format, ResultCodec.write(result)));
+    }
+
+    /// Passes on the response of the member to which it was forwarded.
+    public void relay(MemorySegment frame, Limits limits) {
+        if (submission == null) connection.push(frame);
+        else answer(ResultCodec.read(content, frame, limits));
     }
 
     /// `remark` is shown to users: say what is wrong and what to do.

@@ -16,6 +16,10 @@ public final class CloseListeners {
         if (ended) end();
     }
 
+    public boolean hasEnded() {
+        return ended;
+    }
+
     /// It ended: everyone is told once.
     public void end() {
         ended = true;

@@ -3,6 +3,7 @@ package io.trijet.shard.request;
 
 import io.trijet.environment.Connection;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.Result;
 import io.trijet.shard.append.AppendOutcome;
 import io.trijet.storage.Log.LogView;
 import java.util.List;
@@ -54,8 +55,8 @@ public final class Exchange {
     }
 
     /// Sends the answer; what one pass of the lane answers on a connection leaves together.
-    public void answer(Response response) {
-        if (markAnswered() && !request.isOneWay()) answers.send(request, response);
+    public void answer(Result result) {
+        if (markAnswered() && !request.isOneWay()) answers.send(request, result);
         isComplete = true;
     }
 

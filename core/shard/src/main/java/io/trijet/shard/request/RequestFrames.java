@@ -9,6 +9,8 @@ import io.trijet.protocol.Command;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.FrameCodec;
 import io.trijet.protocol.InvalidRequestException;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.RequestEncoder;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.BrokerMetric;
@@ -41,7 +43,8 @@ public final class RequestFrames {
                     frame.body(),
                     frame.replyFormat(),
                     connection,
-                    clock.nanos()));
+                    clock.nanos(),
+                    null));
         } catch (InvalidRequestException e) {
             meter.add(BrokerMetric.REQUESTS_MALFORMED, 1);
             refuse(frame, connection, e.code(), String.valueOf(e.getMessage()));
@@ -49,12 +52,18 @@ public final class RequestFrames {
         }
     }
 
+    public ArrivedRequest submitted(Request.Encodable content, Submission submission, Connection connection) {
+        return ArrivedRequest.submitted(content, submission, connection, clock.nanos());
+    }
+
     private static void refuse(Frame frame, Connection connection, int code, String why) {
         if (!frame.isOneWay()) connection.push(FrameCodec.encodeResponse(frame, Response.refuse(code, why)));
     }
 
-    /// As its sender wrote it.
+    /// As its sender wrote it, or would have.
     public static Frame write(ArrivedRequest request) {
+        if (request.submission() != null)
+            return request.submission().identify(RequestEncoder.frame((Request.Encodable) request.content()));
         var format = request.format();
         return new Frame(
                 format.encoding(),

@@ -3,6 +3,8 @@ package io.trijet.shard.request;
 
 import io.trijet.protocol.FrameWriter;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.ResultCodec;
 import io.trijet.storage.Log.LogView;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
@@ -15,8 +17,9 @@ public final class ResponseWriter {
 
     private final FrameWriter writer = new FrameWriter();
 
-    void send(ArrivedRequest request, Response response) {
-        request.connection().push(writer.response(request.format(), response));
+    void send(ArrivedRequest request, Result result) {
+        if (request.submission() != null) request.answer(result);
+        else request.connection().push(writer.response(request.format(), ResultCodec.write(result)));
     }
 
     void send(ArrivedRequest request, Response response, List<LogView> body) {

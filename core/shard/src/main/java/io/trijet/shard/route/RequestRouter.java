@@ -13,6 +13,7 @@ import io.trijet.protocol.HeaderEncoding;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
 import io.trijet.protocol.name.Language;
 import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.config.NodeConfig;
@@ -21,8 +22,11 @@ import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.quota.Quotas;
 import io.trijet.shard.request.ArrivedRequest;
 import io.trijet.shard.request.InternalConnection;
+import io.trijet.shard.request.PendingResult;
+import io.trijet.shard.request.Principal;
 import io.trijet.shard.request.RequestFrames;
 import io.trijet.shard.request.RequestGuard;
+import io.trijet.shard.request.Submission;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +81,22 @@ public final class RequestRouter {
             connection.push(FrameCodec.encodeResponse(frame, RequestGuard.FAILED));
     }
 
+    /// Takes a request of a version 5 client for the shard with this number. It is admitted, limited, forwarded and
+    /// handled like one that came as a frame. `reply` gets its result on any thread, unless `connection` is closed.
+    public void submit(
+            Request.Encodable content, int shard, Principal sender, Connection connection, Consumer<Result> reply) {
+        var request =
+                frames.submitted(content, new Submission(Optional.of(sender), Optional.empty(), reply), connection);
+        if (!guard.run(request.command(), () -> access.admit(request).ifPresent(admitted -> route(admitted, shard))))
+            request.answer(RequestGuard.FAILED);
+    }
+
+    /// Takes a request of this node's own. Its result comes on `asker`, within the request budget.
+    public void submit(Request.Encodable content, int shard, Lane asker, Consumer<Result> reply) {
+        var pending = new PendingResult(config.own().broker(), result -> asker.post(() -> reply.accept(result)));
+        ask(shard, frames.submitted(content, new Submission(Optional.empty(), Optional.empty(), pending), pending));
+    }
+
     private void admit(Frame frame, Connection connection, int address) {
         access.admit(frame, connection)
                 .ifPresent(request -> ReservedKeyValues.rejection(request.content())
@@ -94,7 +114,8 @@ public final class RequestRouter {
                 if (halfMessages.admit(request)) askWithinQuotas(addressing.shardOf(request, address), request);
             }
             case NODE -> {
-                if (request.content() instanceof ConsumerRequest.SendHeartbeat(var heartbeat))
+                if (request.submission() == null
+                        && request.content() instanceof ConsumerRequest.SendHeartbeat(var heartbeat))
                     quotas.heartbeat(heartbeat.clientId(), request.connection());
                 ask(ShardSelector.FIRST, request);
             }

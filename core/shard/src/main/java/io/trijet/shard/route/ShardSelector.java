@@ -41,7 +41,7 @@ public final class ShardSelector {
         if (config.shards().size() == 1) return FIRST;
         // A checked producer answers to the address at which it is connected, whatever shard that has.
         if (request.content() instanceof Request.OfMessage message) return shardAt(message.physicalOffset(), address);
-        if (address != FIRST) return address;
+        if (address != FIRST || request.submission() != null) return address;
         if (request.content() instanceof ConsumerRequest.LockQueues(var wanted)) return ofQueues(wanted);
         if (request.content() instanceof ConsumerRequest.UnlockQueues(var wanted)) return ofQueues(wanted);
         return named(request.fields(), fieldOfName(request));

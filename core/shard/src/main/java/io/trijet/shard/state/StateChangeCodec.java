@@ -3,6 +3,8 @@ package io.trijet.shard.state;
 
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonObject;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.state.StateChange.GroupDelivery;
@@ -12,6 +14,7 @@ import io.trijet.storage.kept.ArchivedFile;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -51,6 +54,9 @@ public final class StateChangeCodec {
     private static final int FILES_DROPPED = 51;
     private static final int OBJECTS_RELEASED = 52;
     private static final int OBJECTS_FORGOTTEN = 53;
+
+    /// A group's retry policy is stored as JSON among its attributes, under a name that no client can set.
+    private static final String RETRY_POLICY = "groupRetryPolicy";
 
     private StateChangeCodec() {}
 
@@ -205,11 +211,13 @@ public final class StateChangeCodec {
         out.int32(group.retryQueues()).int32(group.maxRetries());
         out.int64(group.brokerId()).int64(group.brokerIdWhenSlow());
         out.bool(group.notifiesChanges()).int32(group.sysFlag()).int32(group.consumeTimeoutMinutes());
-        attributes(out, group.attributes());
+        var stored = new TreeMap<>(group.attributes());
+        group.retryPolicy().ifPresent(policy -> stored.put(RETRY_POLICY, Json.write(policy.toJson())));
+        attributes(out, stored);
     }
 
     private static GroupConfig group(StateReader in) {
-        return new GroupConfig(
+        var stored = new GroupConfig(
                 in.text(),
                 in.bool(),
                 in.bool(),
@@ -222,7 +230,15 @@ public final class StateChangeCodec {
                 in.bool(),
                 in.int32(),
                 in.int32(),
+                Optional.empty(),
                 attributes(in));
+        var attributes = new TreeMap<>(stored.attributes());
+        var policy = attributes.remove(RETRY_POLICY);
+        if (policy == null) return stored;
+        return stored.withAttributes(attributes)
+                .with(JsonObject.builder()
+                        .put("groupRetryPolicy", Json.read(policy))
+                        .build());
     }
 
     private static void offset(StateWriter out, GroupOffset offset) {

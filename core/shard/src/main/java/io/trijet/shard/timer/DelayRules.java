@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.timer;
 
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.GroupRetryPolicy;
 import io.trijet.protocol.message.Delay;
 import io.trijet.protocol.message.MessageProperties;
+import java.util.List;
 import java.util.Optional;
 
 /// Rules for the delivery time of a message that asks for a delay, or that a consumer failed with. Pure.
@@ -42,12 +45,28 @@ public final class DelayRules {
         return asked > 0 ? asked : FIRST_RETRY_LEVEL + tries;
     }
 
-    /// When a consumer gets a message again that it failed with. The message names the level.
-    public static Optional<Schedule> retry(MessageProperties properties, DelayLimits limits, long nowMillis) {
-        var fixed = limits.retryDelay();
-        if (fixed.isEmpty()) return schedule(Delay.of(properties, nowMillis), limits, nowMillis);
-        if (fixed.get().isZero()) return Optional.empty();
-        return Optional.of(
-                new Schedule(FIRST_RETRY_LEVEL, nowMillis + fixed.get().toMillis()));
+    /// When a remoting consumer gets a message again that it has sent back for the `retry`-th time, counted from 1.
+    /// Unless its group or `retry-delay` says otherwise, the message names the level.
+    public static Optional<Schedule> retry(
+            MessageProperties properties, int retry, GroupConfig group, DelayLimits limits, long nowMillis) {
+        var own = ownRetryMillis(group, limits);
+        if (own.isEmpty()) return schedule(Delay.of(properties, nowMillis), limits, nowMillis);
+        long millis = own.get().get(Math.clamp(retry - 1L, 0, own.get().size() - 1));
+        return millis == 0 ? Optional.empty() : Optional.of(new Schedule(FIRST_RETRY_LEVEL, nowMillis + millis));
+    }
+
+    /// The delays that version 5 consumers of the group apply themselves, by retry; the last one counts for all further
+    /// retries. Where the levels count they begin with the first, as in RocketMQ.
+    public static List<Long> retryMillis(GroupConfig group, DelayLimits limits) {
+        return ownRetryMillis(group, limits)
+                .orElseGet(() -> limits.levels().delays().stream()
+                        .map(delay -> Math.min(delay.toMillis(), GroupRetryPolicy.MAX_MILLIS))
+                        .toList());
+    }
+
+    private static Optional<List<Long>> ownRetryMillis(GroupConfig group, DelayLimits limits) {
+        return group.retryPolicy()
+                .map(GroupRetryPolicy::delaysMillis)
+                .or(() -> limits.retryDelay().map(delay -> List.of(delay.toMillis())));
     }
 }

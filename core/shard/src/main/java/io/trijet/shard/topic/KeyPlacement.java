@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.topic;
 
-import io.trijet.protocol.Frame;
 import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.QueueSet.Slot;
-import io.trijet.protocol.body.QueueCounts;
+import io.trijet.protocol.Result;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /// Maps the key of a FIFO message (its message group) to one of the `current` queues of its topic. Pure.
@@ -20,12 +18,9 @@ public record KeyPlacement(QueueSet original, QueueSet current) {
     /// That of a topic without queues.
     public static final KeyPlacement NOWHERE = new KeyPlacement(new QueueSet(List.of()), new QueueSet(List.of()));
 
-    /// The placement that the response with a route stands for; `queues` are those of its body.
-    public static KeyPlacement of(Frame response, List<QueueCounts> queues) {
-        var current = QueueSet.of(queues);
-        var original = Optional.ofNullable(response.fields().get(QueueSet.ORIGINAL_FIELD))
-                .flatMap(QueueSet::parse);
-        return new KeyPlacement(original.orElse(current), current);
+    public static KeyPlacement of(Result.Routed routed) {
+        var current = QueueSet.of(routed.route().queues());
+        return new KeyPlacement(routed.original().orElse(current), current);
     }
 
     /// The queue of this key. The current set must not be empty.

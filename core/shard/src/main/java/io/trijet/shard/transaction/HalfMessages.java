@@ -155,6 +155,7 @@ public final class HalfMessages {
                 .edit()
                 .remove(PropertyNames.REAL_TOPIC)
                 .remove(PropertyNames.REAL_QUEUE_ID)
+                .remove(PropertyNames.SENDER)
                 .build();
     }
 

@@ -1,58 +1,267 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.grpc;
 
-import io.grpc.Attributes;
-import io.grpc.Context;
-import io.grpc.ServerTransportFilter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SingleThreadEventLoop;
+import io.netty.handler.codec.http2.AbstractHttp2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.DefaultHttp2Connection;
+import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
+import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionDecoder;
+import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.codec.http2.UniformStreamByteDistributor;
+import io.trijet.session.call.ClientConnection;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// One HTTP/2 connection of a gRPC client, for state that outlives a call and must know when the connection closes.
-/// Any thread.
-final class GrpcConnection {
-    private static final Attributes.Key<GrpcConnection> ATTRIBUTE = Attributes.Key.create("connection");
-    /// Calls that are made inside this process share a connection that never closes.
-    private static final Context.Key<GrpcConnection> KEY = Context.keyWithDefault("connection", new GrpcConnection());
+/// The HTTP/2 connection of one gRPC client: makes a `GrpcCall` of each stream. Owned by the connection's loop.
+///
+/// Netty does the framing, header compression and flow control. What a pass of the loop writes leaves together.
+final class GrpcConnection extends Http2ConnectionHandler {
+    /// What a client may send of a call without being asked: HTTP/2's default, which holds before any settings do.
+    static final int WINDOW_BYTES = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
 
-    private volatile boolean isClosed;
+    private static final Logger LOG = LoggerFactory.getLogger(GrpcConnection.class);
 
-    boolean isClosed() {
-        return isClosed;
-    }
+    /// What may be on the wire for all calls together. It costs no memory: each call has its own window.
+    private static final int CONNECTION_WINDOW_BYTES = 8 << 20;
 
-    void closed() {
-        isClosed = true;
-    }
+    private static final long LEAVING_PING = 1;
 
-    /// The context of a call on this connection.
-    Context in(Context call) {
-        return call.withValue(KEY, this);
-    }
+    private final GrpcConnections loop;
+    private final ClientConnection client;
+    private final Http2Connection.PropertyKey callKey;
+    private final SequencedSet<GrpcCall> calls = new LinkedHashSet<>();
+    private final ConnectionLimits limits;
+    private final Runnable flush = this::flushNow;
+    private @Nullable ChannelHandlerContext context;
+    private boolean isFlushDue;
 
-    static GrpcConnection of(Context call) {
-        return KEY.get(call);
-    }
-
-    static GrpcConnection of(Attributes transport) {
-        @Nullable GrpcConnection connection = transport.get(ATTRIBUTE);
-        if (connection == null) throw new AssertionError("the filter is not installed");
-        return connection;
-    }
-
-    /// Gives each connection of a server its object.
-    static ServerTransportFilter filter() {
-        return new ServerTransportFilter() {
+    private GrpcConnection(
+            Http2ConnectionDecoder decoder,
+            Http2ConnectionEncoder encoder,
+            Http2Settings settings,
+            GrpcConnections loop,
+            ClientConnection client) {
+        super(decoder, encoder, settings);
+        this.loop = loop;
+        this.client = client;
+        callKey = connection().newKey();
+        limits = new ConnectionLimits(this, loop);
+        decoder.frameListener(new Frames());
+        connection().addListener(new Http2ConnectionAdapter() {
             @Override
-            public Attributes transportReady(Attributes transport) {
-                return transport.toBuilder()
-                        .set(ATTRIBUTE, new GrpcConnection())
-                        .build();
+            public void onStreamClosed(Http2Stream stream) {
+                GrpcCall call = stream.removeProperty(callKey);
+                if (call == null) return;
+                calls.remove(call);
+                loop.calls(-1);
+                call.closed();
             }
+        });
+    }
 
-            // A connection that closes during its handshake has no attributes.
-            @Override
-            public void transportTerminated(@Nullable Attributes transport) {
-                if (transport != null) of(transport).closed();
+    static GrpcConnection of(GrpcConnections loop, ClientConnection client) {
+        return new Builder(loop, client).build();
+    }
+
+    private static final class Builder extends AbstractHttp2ConnectionHandlerBuilder<GrpcConnection, Builder> {
+        private final GrpcConnections loop;
+        private final ClientConnection client;
+
+        /// HTTP/2's own limit on streams is not used: above it clients let calls wait without a word, sends behind
+        /// long polls. Nor is that on resets: a client resets all calls whose deadline passes in a failover.
+        Builder(GrpcConnections loop, ClientConnection client) {
+            this.loop = loop;
+            this.client = client;
+            var http2 = new DefaultHttp2Connection(true);
+            http2.remote()
+                    .flowController(
+                            new DefaultHttp2RemoteFlowController(http2, new UniformStreamByteDistributor(http2)));
+            http2.local()
+                    .flowController(new DefaultHttp2LocalFlowController(
+                            http2, DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO, true));
+            connection(http2);
+            initialSettings(Http2Settings.defaultSettings().maxConcurrentStreams(Integer.MAX_VALUE));
+            decoderEnforceMaxRstFramesPerWindow(0, 0);
+            encoderEnforceMaxRstFramesPerWindow(0, 0);
+            validateHeaders(false);
+            gracefulShutdownTimeoutMillis(-1);
+        }
+
+        @Override
+        protected GrpcConnection build() {
+            return super.build();
+        }
+
+        @Override
+        protected GrpcConnection build(
+                Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings) {
+            return new GrpcConnection(decoder, encoder, settings, loop, client);
+        }
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
+        context = ctx;
+        super.handlerAdded(ctx);
+        ctx.pipeline().addFirst(limits);
+        widen(connection().connectionStream(), CONNECTION_WINDOW_BYTES);
+        loop.opened(this);
+        ctx.channel().closeFuture().addListener(_ -> {
+            client.closed();
+            loop.closed(this);
+        });
+    }
+
+    /// A client that resets its connection or fails in the TLS handshake is no news.
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) throws Exception {
+        if (Http2CodecUtil.getEmbeddedHttp2Exception(cause) != null) super.exceptionCaught(ctx, cause);
+        else {
+            LOG.debug("gRPC connection failed remote={} reason=\"{}\"", client.remote(), cause.toString());
+            closeNow();
+        }
+    }
+
+    ChannelHandlerContext context() {
+        return Objects.requireNonNull(context, "not in a pipeline yet");
+    }
+
+    ClientConnection client() {
+        return client;
+    }
+
+    GrpcConnections loop() {
+        return loop;
+    }
+
+    ConnectionLimits limits() {
+        return limits;
+    }
+
+    /// In the order in which they began.
+    SequencedSet<GrpcCall> calls() {
+        return calls;
+    }
+
+    /// At the end of this pass.
+    void flushSoon() {
+        if (isFlushDue) return;
+        isFlushDue = true;
+        ((SingleThreadEventLoop) context().channel().eventLoop()).executeAfterEventLoopIteration(flush);
+    }
+
+    private void flushNow() {
+        isFlushDue = false;
+        flush(context());
+    }
+
+    /// Lets the client send this many bytes without waiting for a window update after each piece.
+    void widen(Http2Stream stream, long bytes) {
+        var windows = decoder().flowController();
+        try {
+            int missing = (int) (WINDOW_BYTES + bytes - windows.initialWindowSize(stream));
+            if (missing > 0) windows.incrementWindowSize(stream, missing);
+        } catch (Http2Exception e) {
+            onError(context(), true, e);
+        }
+        flushSoon();
+    }
+
+    /// Bytes that were held back are read now, so the client may send more.
+    void consumed(Http2Stream stream, int bytes) {
+        try {
+            if (decoder().flowController().consumeBytes(stream, bytes)) flushSoon();
+        } catch (Http2Exception e) {
+            onError(context(), true, e);
+        }
+    }
+
+    void ping(long data) {
+        var _ = encoder().writePing(context(), false, data, context().newPromise());
+        flushSoon();
+    }
+
+    /// Asks the client to make its next calls elsewhere, and closes when those in progress have ended. Calls that
+    /// are on their way are served too: the answer to a ping shows that the last one has arrived.
+    void sendAway() {
+        if (connection().goAwaySent()) return;
+        goAway(Integer.MAX_VALUE);
+        ping(LEAVING_PING);
+    }
+
+    private void goAway(int lastStreamId) {
+        var _ = goAway(
+                context(),
+                lastStreamId,
+                Http2Error.NO_ERROR.code(),
+                Unpooled.EMPTY_BUFFER,
+                context().newPromise());
+    }
+
+    /// Past this handler and TLS, which would wait for the calls in progress and for the client to read.
+    void closeNow() {
+        var _ = context().pipeline().firstContext().close();
+    }
+
+    private final class Frames extends Http2FrameAdapter {
+        @Override
+        public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings) {
+            limits.greeted();
+        }
+
+        @Override
+        public void onHeadersRead(
+                ChannelHandlerContext ctx,
+                int streamId,
+                Http2Headers headers,
+                int dependency,
+                short weight,
+                boolean isExclusive,
+                int padding,
+                boolean isLast) {
+            var stream = connection().stream(streamId);
+            GrpcCall call = stream.getProperty(callKey);
+            if (call == null) {
+                call = new GrpcCall(GrpcConnection.this, stream);
+                stream.setProperty(callKey, call);
+                calls.add(call);
+                call.begin(headers, calls.size(), loop.calls(1));
             }
-        };
+            if (isLast) call.reader().received(Unpooled.EMPTY_BUFFER, true);
+        }
+
+        /// Returns the bytes that are consumed now.
+        @Override
+        public int onDataRead(ChannelHandlerContext ctx, int streamId, ByteBuf data, int padding, boolean isLast) {
+            GrpcCall call = connection().stream(streamId).getProperty(callKey);
+            int consumed = call.reader().received(data, isLast);
+            loop.shedHeldBytes();
+            return consumed + padding;
+        }
+
+        @Override
+        public void onPingAckRead(ChannelHandlerContext ctx, long data) {
+            if (data != LEAVING_PING || !connection().goAwaySent()) return;
+            goAway(connection().remote().lastStreamCreated());
+            var _ = ctx.channel().close();
+        }
     }
 }

@@ -7,18 +7,19 @@ import io.trijet.config.RemotingLimits;
 ///
 /// - `connections`: the limits in bytes and time that the remoting ports have too.
 /// - `messageBytes`: the largest request.
-/// - `calls`: calls in progress on all connections.
-public record GrpcLimits(RemotingLimits connections, int messageBytes, int calls) {
+/// - `calls`: calls in progress on all connections, and `connectionCalls` on one.
+public record GrpcLimits(RemotingLimits connections, int messageBytes, int calls, int connectionCalls) {
     private static final int ROOM_FOR_PROPERTIES = 64 << 10;
     /// A waiting call takes about half of this.
     private static final int HEAP_BYTES_PER_CALL = 8 << 10;
 
     /// `heapBytes` is the loop's part of the heap.
-    public static GrpcLimits of(RemotingLimits connections, int bodyBytes, long heapBytes) {
+    public static GrpcLimits of(RemotingLimits connections, int bodyBytes, long heapBytes, int connectionCalls) {
         return new GrpcLimits(
                 connections,
                 bodyBytes + ROOM_FOR_PROPERTIES,
-                Math.clamp(heapBytes / HEAP_BYTES_PER_CALL, 1, Integer.MAX_VALUE));
+                Math.clamp(heapBytes / HEAP_BYTES_PER_CALL, 1, Integer.MAX_VALUE),
+                connectionCalls);
     }
 
     /// For admitted requests up to a window, and as much again for larger ones.

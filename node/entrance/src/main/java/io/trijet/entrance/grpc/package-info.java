@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The port of RocketMQ's version 5 clients, which speak gRPC.
+/// The port of RocketMQ's version 5 clients: gRPC on Netty's HTTP/2, with TLS and the limits in bytes and time.
 ///
-/// Start with `GrpcPort` and `MessagingCalls`, which takes each call. The classes beside it make it one or more
-/// requests of the remoting protocol and ask the broker (`BrokerCalls`), as if a remoting client had sent them.
-/// So forwarding, permissions and limits are the same for both kinds of clients, and no handler is imported here.
-/// The messages on the wire are in the module `grpc`.
+/// Start with `GrpcPort` and `GrpcCall`. Nothing here knows what a call means: its requests go to a `CallService` of
+/// the module `session` as bytes, and its responses come back as protobuf messages.
 @NullMarked
 package io.trijet.entrance.grpc;
 

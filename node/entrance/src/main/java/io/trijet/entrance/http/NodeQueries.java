@@ -81,6 +81,11 @@ public final class NodeQueries implements HttpAccess.Users {
     }
 
     /// How the node is. Does not use a lane, because it must answer if one hangs.
+    /// As `/health/ready` reports it.
+    public boolean isReady() {
+        return health().isReady();
+    }
+
     Health health() {
         var known = node.get();
         var ofNode = known.map(BrokerNode::warnings).orElse(List.of());

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,7 +91,12 @@ public final class Listener implements AutoCloseable {
 
     /// Like `listen`, with another handler for the frames.
     public Address listen(Address address, FrameHandler own) throws IOException {
-        var bootstrap = bootstrap(own);
+        return listenWith(address, channel -> accept(channel, own));
+    }
+
+    /// Like `listen`, for another protocol: `setUp` gets each connection that is admitted, on its loop.
+    public Address listenWith(Address address, Consumer<Channel> setUp) throws IOException {
+        var bootstrap = bootstrap(setUp);
         var bind = bootstrap.bind(address.host(), address.port()).awaitUninterruptibly();
         if (!bind.isSuccess()) {
             throw new IOException(
@@ -104,7 +110,7 @@ public final class Listener implements AutoCloseable {
         return bound;
     }
 
-    private ServerBootstrap bootstrap(FrameHandler own) {
+    private ServerBootstrap bootstrap(Consumer<Channel> setUp) {
         int low = Math.max(1, limits.pauseBytes() / 4);
         return new ServerBootstrap()
                 .group(loops.group())
@@ -116,7 +122,7 @@ public final class Listener implements AutoCloseable {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        accept(channel, own);
+                        if (admits(channel)) setUp.accept(channel);
                     }
                 });
     }
@@ -158,7 +164,7 @@ public final class Listener implements AutoCloseable {
 
     /// Counts a connection, whatever it speaks. False if there are too many, or if clients are refused now: then it is
     /// closed. On the connection's loop.
-    public boolean admits(Channel channel) {
+    private boolean admits(Channel channel) {
         int count = open.incrementAndGet();
         counts.meter().set(ServerMetric.CLIENT_CONNECTIONS, count);
         channel.closeFuture()
@@ -180,7 +186,6 @@ public final class Listener implements AutoCloseable {
     }
 
     private void accept(Channel channel, FrameHandler own) {
-        if (!admits(channel)) return;
         var ofLoop = clients.get(channel.eventLoop());
         if (ofLoop == null) throw new IllegalStateException("accepted on a foreign loop: " + channel);
         var outbox = loops.outbox(channel);

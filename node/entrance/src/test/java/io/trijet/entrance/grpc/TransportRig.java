@@ -1,26 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.grpc;
 
-import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
-import io.grpc.Server;
+import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.trijet.config.RemotingLimits;
+import io.trijet.entrance.remoting.Listener;
 import io.trijet.environment.Address;
 import io.trijet.environment.Clock;
 import io.trijet.runtime.EventLoops;
 import io.trijet.runtime.SystemClock;
 import io.trijet.runtime.metrics.CountingMeter;
+import io.trijet.runtime.tls.NodeTls;
+import io.trijet.runtime.tls.PortTls;
+import io.trijet.runtime.tls.TlsSettings;
+import io.trijet.session.call.CallService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A `GrpcTransport` on loopback with small limits, and a clock that the test moves.
+/// A `GrpcPort` on loopback with small limits, and a clock that the test moves.
 final class TransportRig implements Clock, AutoCloseable {
     static final int MIB = 1 << 20;
     /// 4 MiB for admitted large requests, and 8 MiB for waiting ones.
@@ -29,15 +33,14 @@ final class TransportRig implements Clock, AutoCloseable {
     static final int CALLS = 300;
 
     final CountingMeter meter = new CountingMeter();
-    /// The server's ends of the connections.
-    final List<Channel> accepted = new CopyOnWriteArrayList<>();
-    final GrpcTransport transport;
+    final GrpcPort port;
+    final GrpcTls tls;
     private final AtomicLong nanos = new AtomicLong();
     private final EventLoops loops = new EventLoops(1, new SystemClock(), 100, _ -> {});
     private final List<Runnable> closers = new ArrayList<>();
-    private int port;
+    private final Address address;
 
-    TransportRig(Duration idle) {
+    TransportRig(Duration idle, boolean mayBePlain, CallService service) throws IOException {
         var limits = new RemotingLimits(
                 100,
                 0,
@@ -49,33 +52,41 @@ final class TransportRig implements Clock, AutoCloseable {
                 OUTBOUND_BYTES,
                 Duration.ofSeconds(60),
                 OUTBOUND_BYTES);
-        var tls = new SharedPortTls(CompletableFuture::new, true, accepted::add);
-        loops.failedRequests().countIn(meter);
-        transport = new GrpcTransport(loops, tls, new GrpcLimits(limits, 2 * MIB, CALLS), this, meter);
+        var nodeTls = NodeTls.open(TlsSettings.OFF, meter);
+        closers.add(nodeTls::close);
+        tls = new GrpcTls(nodeTls, List.of("localhost"), mayBePlain);
+        port = new GrpcPort(loops, service, tls, new GrpcLimits(limits, 2 * MIB, CALLS, CALLS), this, meter);
+        var listener = new Listener(loops, limits, () -> 10_000, PortTls.OFF, (_, _) -> {}, this, meter);
+        closers.add(listener::close);
+        address = port.listen(listener, new Address("127.0.0.1", 0));
     }
 
-    void serve(BindableService service) throws IOException {
-        Server server = transport
-                .server(new Address("127.0.0.1", 0))
-                .intercept(transport.boundary())
-                .addService(RequestParser.install(service.bindService()))
-                .build()
-                .start();
-        closers.add(server::shutdownNow);
-        port = server.getPort();
+    /// The server's ends of the open connections, the oldest first.
+    List<Channel> accepted() {
+        var channels = new CopyOnWriteArrayList<Channel>();
+        port.forEach(connection -> channels.add(connection.context().channel()));
+        loops.group().next().submit(() -> {}).syncUninterruptibly();
+        return channels;
     }
 
-    ManagedChannel connect() {
-        var channel = NettyChannelBuilder.forAddress("127.0.0.1", port)
-                .usePlaintext()
-                .flowControlWindow(InboundGate.WINDOW_BYTES)
+    ManagedChannel connectSecurely() throws IOException {
+        var trusting = GrpcSslContexts.forClient()
+                .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .build();
+        var channel = NettyChannelBuilder.forAddress("127.0.0.1", address.port())
+                .sslContext(trusting)
                 .build();
         closers.add(channel::shutdownNow);
         return channel;
     }
 
-    int port() {
-        return port;
+    ManagedChannel connect() {
+        var channel = NettyChannelBuilder.forAddress("127.0.0.1", address.port())
+                .usePlaintext()
+                .flowControlWindow(GrpcConnection.WINDOW_BYTES)
+                .build();
+        closers.add(channel::shutdownNow);
+        return channel;
     }
 
     void pass(Duration time) {

@@ -12,8 +12,8 @@ import javax.net.ssl.TrustManagerFactory;
 
 /// A private key with its certificate, and the issuers whose client certificates are accepted. Immutable; the key
 /// is never printed.
-record NodeCertificate(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> issuers) {
-    NodeCertificate {
+public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> issuers) {
+    public NodeCertificate {
         chain = List.copyOf(chain);
         issuers = List.copyOf(issuers);
     }

@@ -4,7 +4,6 @@ package io.trijet.runtime.tls;
 import io.helidon.common.tls.Tls;
 import io.helidon.common.tls.TlsClientAuth;
 import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.trijet.environment.Meter;
 import io.trijet.runtime.metrics.ServerMetric;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -79,12 +79,14 @@ public final class NodeTls implements AutoCloseable {
         return Optional.of(httpTls(known().credentials()));
     }
 
-    /// With the certificate in use, for a port that settles its protocol itself; empty without one.
-    public Optional<SslContextBuilder> server() {
-        var used = contexts;
-        if (used == null) return Optional.empty();
-        var credentials = used.credentials();
-        return Optional.of(SslContextBuilder.forServer(credentials.key(), credentials.chain()));
+    /// The certificate in use, for a port that settles its protocol itself; empty without one.
+    public Optional<NodeCertificate> certificate() {
+        return Optional.ofNullable(contexts).map(TlsContexts::credentials);
+    }
+
+    /// Runs what takes long in a handshake.
+    public Executor handshakes() {
+        return handshakes;
     }
 
     /// What an operator has to see to; empty if all is well. Any thread.

@@ -5,6 +5,7 @@ import io.trijet.environment.Address;
 import io.trijet.fuzz.input.CodecAttack;
 import io.trijet.fuzz.input.FuzzTarget;
 import java.util.List;
+import java.util.Optional;
 
 /// Fuzzes what members tell each other of their client addresses.
 public final class AddressAttack {
@@ -15,6 +16,8 @@ public final class AddressAttack {
         return new CodecAttack<>(
                 AddressMessage::decode,
                 AddressMessage::encode,
-                List.of(new AddressMessage(true, addresses), new AddressMessage(false, List.of())));
+                List.of(
+                        new AddressMessage(true, addresses, Optional.of(Address.parse("10.0.0.1:8081"))),
+                        new AddressMessage(false, List.of(), Optional.empty())));
     }
 }

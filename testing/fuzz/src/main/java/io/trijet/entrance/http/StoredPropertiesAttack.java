@@ -2,11 +2,8 @@
 package io.trijet.entrance.http;
 
 import io.trijet.broker.SimulatedBroker;
-import io.trijet.entrance.grpc.GrpcRequests;
-import io.trijet.entrance.grpc.SimulatedGrpcClient;
 import io.trijet.fuzz.input.FuzzTarget;
 import io.trijet.grpc.wire.FilterType;
-import io.trijet.grpc.wire.MessagingServiceGrpc;
 import io.trijet.grpc.wire.ReceiveMessageResponse;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
@@ -17,6 +14,9 @@ import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.name.Names;
+import io.trijet.session.GrpcRequests;
+import io.trijet.session.SimulatedGrpcClient;
+import io.trijet.session.call.Method;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -51,10 +51,8 @@ public final class StoredPropertiesAttack implements FuzzTarget {
         var client = new SimulatedGrpcClient(broker);
         long position = MessageId.parse(field(sent.get(), "msgId")).physicalOffset();
         show(broker.ask(RequestCode.VIEW_MESSAGE_BY_ID, Fields.of("offset", Long.toString(position)), ""));
-        client.call(
-                MessagingServiceGrpc.getTelemetryMethod(),
-                GrpcRequests.producerSettings().toByteArray());
-        for (int second = 0; second < WAIT_SECONDS; second++) client.pass(Duration.ofSeconds(1));
+        client.call(Method.TELEMETRY, GrpcRequests.producerSettings().toByteArray());
+        for (int second = 0; second < WAIT_SECONDS; second++) broker.pass(Duration.ofSeconds(1));
         commit(broker, sent.get(), position);
         receive(client, "all", FilterType.TAG, "*");
         receive(client, "sql", FilterType.SQL, SQL);
@@ -102,7 +100,7 @@ public final class StoredPropertiesAttack implements FuzzTarget {
 
     private static void receive(SimulatedGrpcClient client, String group, FilterType type, String filter) {
         var request = GrpcRequests.receive(group, type, filter).toByteArray();
-        var answer = client.call(MessagingServiceGrpc.getReceiveMessageMethod(), request);
+        var answer = client.call(Method.RECEIVE_MESSAGE, request);
         boolean hasGood = answer.stream()
                 .anyMatch(part -> ((ReceiveMessageResponse) part).getMessage().containsUserProperties("good"));
         if (!hasGood) throw new AssertionError("the ordinary message is not delivered: " + answer);

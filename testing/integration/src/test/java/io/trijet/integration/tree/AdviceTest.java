@@ -50,6 +50,7 @@ final class AdviceTest {
         var nodes = List.of(
                 "api",
                 "broker",
+                "session",
                 "http",
                 "protocol",
                 "replication",

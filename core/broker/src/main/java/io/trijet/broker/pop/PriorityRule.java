@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.pop;
+
+import io.trijet.protocol.Attributes;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.shard.state.QueueDeliveries;
+import java.util.Collection;
+import java.util.random.RandomGenerator;
+
+/// Decides in which order a pop visits the queues of a topic whose queues stand for priorities (RocketMQ:
+/// `PopMessageProcessor`, `priority.factor`). Pure.
+final class PriorityRule {
+    /// A message that comes again waits behind new ones, but no longer than this.
+    static final long MAX_OVERDUE_MILLIS = 30_000;
+
+    private static final int PERCENT = 100;
+
+    private PriorityRule() {}
+
+    /// Whether this pop takes the highest queue first. The others begin at any queue, so that low ones do not starve.
+    static boolean isByPriority(Request.Pop pop, TopicConfig topic, GroupConfig group, RandomGenerator chance) {
+        if (!topic.hasPriorities() || pop.ordered() || pop.queueId() >= 0) return false;
+        int factor = Integer.parseInt(group.attributes().getOrDefault(Attributes.PRIORITY_FACTOR, "100"));
+        return chance.nextInt(PERCENT) < factor;
+    }
+
+    /// Whether the messages that come again go first.
+    static boolean isOverdue(Collection<QueueDeliveries> given, long nowMillis) {
+        return given.stream().anyMatch(each -> PopRules.isAnyOver(each, nowMillis - MAX_OVERDUE_MILLIS));
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol;
+
+import io.trijet.protocol.name.Language;
+
+/// Makes the frame of a request that entered the node as a value, so that it can be forwarded: what `Command.read`
+/// reads. Members of earlier versions read it too. Pure.
+public final class RequestEncoder {
+    private RequestEncoder() {}
+
+    public static Command command(Request.Encodable request) {
+        int code = switch (request) {
+            case Request.Send _ -> RequestCode.SEND_MESSAGE_V2;
+            case Request.EndTransaction _ -> RequestCode.END_TRANSACTION;
+            case Request.RecallMessage _ -> RequestCode.RECALL_MESSAGE;
+            case Request.Pop _ -> RequestCode.POP_MESSAGE;
+            case Request.Notification _ -> RequestCode.NOTIFICATION;
+            case Request.Acknowledge _ -> RequestCode.ACK_MESSAGE;
+            case Request.AcknowledgeBatch _ -> RequestCode.BATCH_ACK_MESSAGE;
+            case Request.ChangeInvisibleTime _ -> RequestCode.CHANGE_MESSAGE_INVISIBLETIME;
+            case Request.SendBack _ -> RequestCode.CONSUMER_SEND_MSG_BACK;
+            case ConsumerRequest.SendHeartbeat _ -> RequestCode.HEART_BEAT;
+            case CatalogRequest.RouteOfTopic _ -> RequestCode.GET_ROUTEINFO_BY_TOPIC;
+        };
+        return Command.of(code).orElseThrow();
+    }
+
+    public static Frame frame(Request.Encodable request) {
+        var fields = Fields.builder();
+        var body = Response.NO_BODY;
+        switch (request) {
+            case Request.Send send -> {
+                SendCodec.encode(send, fields);
+                body = send.body();
+            }
+            case Request.EndTransaction end -> encode(end, fields);
+            case Request.RecallMessage(var topic, var handle) ->
+                fields.add("topic", topic).add("recallHandle", handle);
+            case Request.Pop pop -> PopCodec.encode(pop, fields);
+            case Request.Notification wait -> PopCodec.encode(wait, fields);
+            case Request.Acknowledge ack -> PopCodec.encode(ack, fields);
+            case Request.AcknowledgeBatch(var batch) -> body = batch.encode();
+            case Request.ChangeInvisibleTime change -> PopCodec.encode(change, fields);
+            case Request.SendBack back -> encode(back, fields);
+            case ConsumerRequest.SendHeartbeat(var heartbeat) -> body = heartbeat.encode();
+            case CatalogRequest.RouteOfTopic(var topic, var isOwn) ->
+                fields.add("topic", topic).add("trijetOwnBrokers", isOwn);
+        }
+        int code = command(request).code();
+        var encoding = BinaryHeader.canCarry(code) ? HeaderEncoding.ROCKETMQ : HeaderEncoding.JSON;
+        return new Frame(encoding, code, Language.JAVA, FrameCodec.VERSION, 0, 0, null, fields.build(), body);
+    }
+
+    private static void encode(Request.EndTransaction end, Fields.Builder fields) {
+        end.topic().ifPresent(topic -> fields.add("topic", topic));
+        fields.add("producerGroup", end.producerGroup())
+                .add("tranStateTableOffset", end.halfQueueOffset())
+                .add("commitLogOffset", end.physicalOffset())
+                .add("commitOrRollback", end.outcome())
+                .add("msgId", end.messageId());
+    }
+
+    private static void encode(Request.SendBack back, Fields.Builder fields) {
+        fields.add("offset", back.physicalOffset()).add("group", back.group()).add("delayLevel", back.delayLevel());
+        back.originTopic().ifPresent(topic -> fields.add("originTopic", topic));
+        back.maxReconsumeTimes().ifPresent(times -> fields.add("maxReconsumeTimes", times));
+    }
+}

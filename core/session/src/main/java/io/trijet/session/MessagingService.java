@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session;
+
+import com.google.protobuf.Message;
+import io.trijet.broker.node.NodeParts;
+import io.trijet.grpc.health.HealthCheckRequest;
+import io.trijet.grpc.reflection.ServerReflectionRequest;
+import io.trijet.grpc.wire.AckMessageRequest;
+import io.trijet.grpc.wire.ChangeInvisibleDurationRequest;
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.EndTransactionRequest;
+import io.trijet.grpc.wire.ForwardMessageToDeadLetterQueueRequest;
+import io.trijet.grpc.wire.HeartbeatRequest;
+import io.trijet.grpc.wire.NotifyClientTerminationResponse;
+import io.trijet.grpc.wire.QueryAssignmentRequest;
+import io.trijet.grpc.wire.QueryRouteRequest;
+import io.trijet.grpc.wire.RecallMessageRequest;
+import io.trijet.grpc.wire.ReceiveMessageRequest;
+import io.trijet.grpc.wire.SendMessageRequest;
+import io.trijet.grpc.wire.Status;
+import io.trijet.grpc.wire.TelemetryCommand;
+import io.trijet.protocol.access.RequiredAccess;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.Call;
+import io.trijet.session.call.CallListener;
+import io.trijet.session.call.CallPermissions;
+import io.trijet.session.call.CallService;
+import io.trijet.session.call.Caller;
+import io.trijet.session.call.Method;
+import io.trijet.session.call.RequestParser;
+import io.trijet.session.call.Responder;
+import io.trijet.session.call.SessionLane;
+import io.trijet.session.call.Statuses;
+import io.trijet.session.client.Sessions;
+import io.trijet.session.client.SettingsRules;
+import io.trijet.session.message.MessageRules;
+import io.trijet.session.message.TopicTypes;
+import io.trijet.session.receive.Consuming;
+import io.trijet.session.receive.Receiving;
+import io.trijet.session.receive.Renewals;
+import io.trijet.session.receive.UnorderedGroups;
+import io.trijet.session.route.Routes;
+import io.trijet.session.send.Producing;
+import io.trijet.session.send.Recalling;
+import io.trijet.session.standard.HealthChecks;
+import io.trijet.session.standard.Schema;
+import io.trijet.shard.access.AccessControl;
+import io.trijet.shard.state.Catalog;
+import io.trijet.shard.timer.DelayLimits;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/// Takes every call of the gRPC port, checks who makes it, and passes it on to whoever answers it (RocketMQ:
+/// `GrpcMessagingApplication` and its pipelines). Any thread; the work happens on the session lane.
+///
+/// The broker checks each request that reaches it, but some calls are answered from a cache or change only a session.
+/// So with `authentication = enforcing` the signature is checked when a call begins, before a stranger's request is
+/// read, and again with the permissions for each request, so that a stream does not outlast its user.
+public final class MessagingService implements CallService {
+    /// No shard can have this name.
+    private static final String LANE = "version 5 sessions";
+
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final SessionLane lane;
+    private final AccessControl access;
+    private final Routes routes;
+    private final Sessions sessions;
+    private final Renewals renewals;
+    private final Producing producing;
+    private final Recalling recalling;
+    private final Receiving receiving;
+    private final Consuming consuming;
+    private final UnorderedGroups unordered;
+    private final HealthChecks health;
+
+    /// `isReady` is what health checks report.
+    public MessagingService(NodeParts node, BooleanSupplier isReady) {
+        var config = node.config();
+        var limits = config.settings().protocol();
+        Supplier<DelayLimits> delays = () -> config.settings().delays();
+        Supplier<Catalog> catalog = node.cluster().catalog()::shown;
+        var types = new TopicTypes(catalog);
+        lane = new SessionLane(
+                node.environment().lanes().apply(LANE), node.environment().clock());
+        var broker = new BrokerRequests(
+                node.requests().router(), () -> config.added().open(), lane);
+        access = node.cluster().access();
+        routes = new Routes(lane, broker, types, limits, node.routes().grpc()::all);
+        renewals = new Renewals(
+                lane, broker, node.clients().memberships(), node.environment().meter());
+        sessions =
+                new Sessions(lane, broker, new SettingsRules(limits.bodyBytes(), delays), catalog, renewals::expired);
+        producing = new Producing(
+                lane,
+                broker,
+                routes,
+                types,
+                new MessageRules(limits, delays),
+                node.cluster().level());
+        recalling = new Recalling(broker);
+        receiving = new Receiving(lane, broker, sessions, renewals, catalog);
+        consuming = new Consuming(broker, renewals);
+        unordered = new UnorderedGroups(catalog, node.clients().memberships());
+        health = new HealthChecks(isReady);
+        lane.post(() -> {
+            lane.everySecond(sessions::everySecond);
+            lane.everySecond(renewals::everySecond);
+        });
+    }
+
+    /// What an operator should see to.
+    public List<String> warnings() {
+        return unordered.warnings();
+    }
+
+    @Override
+    public CallListener open(Method method, Caller caller, OptionalLong timeoutNanos, Responder responder) {
+        var call = new Call(lane, method, caller, timeoutNanos, responder);
+        if (method.isMessaging())
+            call.guard(() -> strangerFault(call).ifPresent(status -> {
+                method.reject(responder, status);
+                call.post(call::cancel);
+            }));
+        return new Listener(call);
+    }
+
+    private Optional<Status> strangerFault(Call call) {
+        if (call.caller().clientId().isBlank())
+            return Optional.of(Statuses.of(Code.CLIENT_ID_REQUIRED, "client id cannot be empty"));
+        return access.isEnforcing() && access.tooEarly().isEmpty() ? denial(call, List.of()) : Optional.empty();
+    }
+
+    private Optional<Status> denial(Call call, List<RequiredAccess> needed) {
+        return access.refusal(
+                        call.caller().principal().proof(),
+                        needed,
+                        call.method().name(),
+                        call.caller().remote())
+                .map(why -> Statuses.of(Code.UNAUTHORIZED, why));
+    }
+
+    /// While the node does not know the cluster's users yet, the request waits.
+    private void admit(Message request, Call call) {
+        if (call.isOver()) return;
+        if (!access.isEnforcing() || !call.method().isMessaging()) serve(request, call);
+        else if (access.tooEarly().isPresent()) call.after(PAUSE_NANOS, () -> admit(request, call));
+        else denial(call, CallPermissions.of(request)).ifPresentOrElse(call::reject, () -> serve(request, call));
+    }
+
+    private void serve(Message request, Call call) {
+        switch (call.method()) {
+            case QUERY_ROUTE -> routes.query((QueryRouteRequest) request, call);
+            case QUERY_ASSIGNMENT -> routes.assign((QueryAssignmentRequest) request, call);
+            case TELEMETRY -> sessions.command((TelemetryCommand) request, call);
+            case HEARTBEAT -> sessions.heartbeat((HeartbeatRequest) request, call);
+            case NOTIFY_CLIENT_TERMINATION -> terminate(call);
+            case SEND_MESSAGE -> producing.send((SendMessageRequest) request, call);
+            case END_TRANSACTION -> producing.endTransaction((EndTransactionRequest) request, call);
+            case RECALL_MESSAGE -> recalling.recall((RecallMessageRequest) request, call);
+            case RECEIVE_MESSAGE -> receive((ReceiveMessageRequest) request, call);
+            case ACK_MESSAGE -> consuming.acknowledge((AckMessageRequest) request, call);
+            case CHANGE_INVISIBLE_DURATION -> consuming.changeTime((ChangeInvisibleDurationRequest) request, call);
+            case FORWARD_MESSAGE_TO_DEAD_LETTER_QUEUE ->
+                consuming.deadLetter((ForwardMessageToDeadLetterQueueRequest) request, call);
+            case CHECK, WATCH -> health.check((HealthCheckRequest) request, call);
+            case SERVER_REFLECTION_INFO -> {
+                call.send(Schema.answer((ServerReflectionRequest) request));
+                call.readNext();
+            }
+        }
+        if (call.method().isMessaging()) sessions.calls(call.caller());
+    }
+
+    private void receive(ReceiveMessageRequest request, Call call) {
+        unordered.receives(request);
+        receiving.receive(request, call);
+    }
+
+    private void terminate(Call call) {
+        sessions.terminate(call.caller());
+        renewals.releaseAll(call.caller().client());
+        call.answer(NotifyClientTerminationResponse.newBuilder()
+                .setStatus(Statuses.OK)
+                .build());
+    }
+
+    /// Parses on the transport's thread, and continues on the lane.
+    private final class Listener implements CallListener {
+        private final Call call;
+
+        Listener(Call call) {
+            this.call = call;
+        }
+
+        @Override
+        public void request(byte[] bytes) {
+            call.guard(() -> {
+                var request = RequestParser.parse(call.method(), bytes);
+                call.offer(() -> request.ifPresentOrElse(
+                        known -> admit(known, call),
+                        () -> call.reject(
+                                Code.BAD_REQUEST,
+                                "the request is malformed, or has more than " + RequestParser.MAX_FIELDS + " fields")));
+            });
+        }
+
+        @Override
+        public void halfClose() {
+            call.post(() -> call.answer(List.of()));
+        }
+
+        @Override
+        public void cancel() {
+            call.post(call::cancel);
+        }
+    }
+}

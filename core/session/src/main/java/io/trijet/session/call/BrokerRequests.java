@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.call;
+
+import io.trijet.environment.Connection;
+import io.trijet.protocol.ConsumerRequest;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.shard.request.PendingResult;
+import io.trijet.shard.route.RequestRouter;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Submits requests to the broker on behalf of clients. Owned by the session lane.
+///
+/// A result is a task of its own on that lane, so no code of a session runs within a handler of the broker, and a
+/// callback that asks again does not grow the stack.
+///
+/// While no leader answers, or a request's outcome is unknown, it is repeated until the client's own deadline: a change
+/// of leader takes a moment and is nobody's error. So a message may be stored twice, as when the client itself sends it
+/// again.
+public final class BrokerRequests {
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final RequestRouter router;
+    private final Supplier<List<String>> shards;
+    private final SessionLane lane;
+
+    public BrokerRequests(RequestRouter router, Supplier<List<String>> shards, SessionLane lane) {
+        this.router = router;
+        this.shards = shards;
+        this.lane = lane;
+    }
+
+    /// All broker names that clients know now. The first one answers for the whole cluster.
+    public List<String> brokerNames() {
+        return shards.get();
+    }
+
+    /// Asks one broker name for a call. No result may come once the call is over.
+    public void ask(Call call, String brokerName, Request.Encodable request, Consumer<Result> then) {
+        ask(call, brokerName, () -> request, then);
+    }
+
+    /// The same with a request that depends on the time at which it is made.
+    public void ask(Call call, String brokerName, Supplier<Request.Encodable> request, Consumer<Result> then) {
+        submit(
+                call.caller(),
+                brokerName,
+                request.get(),
+                call::whenOver,
+                result -> call.post(() -> {
+                    if (call.isOver() || !isWorthAnother(result, call.leftNanos())) then.accept(result);
+                    else
+                        call.after(PAUSE_NANOS, () -> {
+                            if (call.isOver()) then.accept(result);
+                            else ask(call, brokerName, request, then);
+                        });
+                }));
+    }
+
+    /// Asks on behalf of a client that does not wait for the result.
+    public void askAfterwards(Caller caller, String brokerName, Request.Encodable request, Consumer<Result> then) {
+        askUntil(lane.nanos() + Call.USUAL_TIMEOUT_NANOS, caller, brokerName, request, then);
+    }
+
+    private void askUntil(
+            long endNanos, Caller caller, String brokerName, Request.Encodable request, Consumer<Result> then) {
+        submit(
+                caller,
+                brokerName,
+                request,
+                _ -> {},
+                result -> lane.post(() -> {
+                    if (isWorthAnother(result, endNanos - lane.nanos()))
+                        lane.after(PAUSE_NANOS, () -> askUntil(endNanos, caller, brokerName, request, then));
+                    else then.accept(result);
+                }));
+    }
+
+    /// `whenOver` takes what is to be done when nobody waits any more.
+    private void submit(
+            Caller caller,
+            String brokerName,
+            Request.Encodable request,
+            Consumer<Runnable> whenOver,
+            Consumer<Result> reply) {
+        var pending = new PendingResult(caller.remote(), reply);
+        whenOver.accept(pending::hangUp);
+        int shard = shards.get().indexOf(brokerName);
+        if (shard < 0) pending.close("this node does not know broker name " + brokerName);
+        else router.submit(request, shard, caller.principal(), pending, pending);
+    }
+
+    /// Registers a client with this node. The broker knows it by `session` from then on. `reply` runs on any thread.
+    public void register(Caller caller, Heartbeat heartbeat, Connection session, Consumer<Result> reply) {
+        router.submit(new ConsumerRequest.SendHeartbeat(heartbeat), 0, caller.principal(), session, reply);
+    }
+
+    /// Whether there was no leader, or the outcome is unknown.
+    public static boolean isTransient(Result result) {
+        return result.code() == ResponseCode.SERVICE_NOT_AVAILABLE || result.code() == ResponseCode.GO_AWAY;
+    }
+
+    private static boolean isWorthAnother(Result result, long leftNanos) {
+        return isTransient(result) && leftNanos > PAUSE_NANOS;
+    }
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.call;
+
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.Status;
+import java.util.Optional;
+
+/// The limit on the entries of one call: messages to send, or to acknowledge. Pure.
+public final class Entries {
+    /// Official clients put one entry into a call.
+    public static final int MAX_COUNT = 1024;
+
+    private Entries() {}
+
+    /// Why a call with `count` entries is rejected as a whole; empty if it is accepted.
+    public static Optional<Status> fault(int count) {
+        if (count <= MAX_COUNT) return Optional.empty();
+        return Optional.of(Statuses.of(
+                Code.BAD_REQUEST,
+                "a call has at most " + MAX_COUNT + " entries, this one has " + count + "; split it"));
+    }
+}

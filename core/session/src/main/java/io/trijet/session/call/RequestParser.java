@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.call;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
+import java.util.Optional;
+
+/// Parses gRPC requests within a bound on their fields. Any thread.
+///
+/// A field of two bytes can become an object of fifty, so the limit on a request's size alone does not bound its
+/// memory. Unknown fields are dropped for the same reason.
+public final class RequestParser {
+    /// Of one request, at all levels.
+    public static final int MAX_FIELDS = 65_536;
+
+    private static final int MIN_FIELD_BYTES = 2;
+
+    private RequestParser() {}
+
+    /// Empty for a request that is malformed or has too many fields. The bodies of its messages are views of `request`.
+    public static Optional<Message> parse(Method method, byte[] request) {
+        var bytes = UnsafeByteOperations.unsafeWrap(request);
+        var type = method.request();
+        try {
+            boolean mayHaveTooMany = request.length > MIN_FIELD_BYTES * MAX_FIELDS;
+            if (mayHaveTooMany && countFields(bytes.newCodedInput(), type.getDescriptorForType()) > MAX_FIELDS)
+                return Optional.empty();
+            var input = bytes.newCodedInput();
+            input.enableAliasing(true);
+            return Optional.of(
+                    DiscardUnknownFieldsParser.wrap(type.getParserForType()).parseFrom(input));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Recurses only as deep as the contract nests its types, none of which contains itself.
+    private static int countFields(CodedInputStream input, Descriptor type) throws IOException {
+        int count = 0;
+        for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
+            count++;
+            var field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+            boolean isNested = field != null
+                    && field.getType() == FieldDescriptor.Type.MESSAGE
+                    && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
+            if (isNested) {
+                int outer = input.pushLimit(input.readRawVarint32());
+                count += countFields(input, field.getMessageType());
+                input.popLimit(outer);
+            } else if (!input.skipField(tag)) {
+                throw new InvalidProtocolBufferException("a group ends that has not begun");
+            }
+        }
+        return count;
+    }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.call;
+
+import com.google.protobuf.MessageLite;
+import java.util.List;
+
+/// The way back to the client of one call. Any thread. What comes after the call's end is dropped.
+public interface Responder {
+    /// Sends a message, and leaves the call open.
+    void send(MessageLite message);
+
+    /// Sends the last messages, and ends the call. If they cannot all be sent, the call is cancelled.
+    void finish(List<? extends MessageLite> messages);
+
+    /// Ends the call with an error of gRPC itself.
+    void abort(Abort code, String why);
+
+    /// The next request of a stream may be read. Until then the client is held back.
+    void readNext();
+}

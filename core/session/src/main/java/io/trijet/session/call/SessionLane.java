@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.call;
+
+import io.trijet.environment.Clock;
+import io.trijet.environment.Lane;
+import io.trijet.shard.request.RequestGuard;
+import java.util.concurrent.TimeUnit;
+
+/// The lane that owns all sessions and calls of a node, with the broker's clock.
+///
+/// Nothing on it is replicated state, so an exception fails the call that it works for, and not the node.
+public final class SessionLane {
+    private final Lane lane;
+    private final Clock clock;
+    private final RequestGuard guard;
+
+    public SessionLane(Lane lane, Clock clock) {
+        this.lane = lane;
+        this.clock = clock;
+        guard = RequestGuard.outsideShards(lane);
+    }
+
+    public long nanos() {
+        return clock.nanos();
+    }
+
+    public long wallMillis() {
+        return clock.wallMillis();
+    }
+
+    /// Runs work that belongs to no call. Any thread.
+    public void post(Runnable task) {
+        lane.post(() -> run(task));
+    }
+
+    public void after(long delayNanos, Runnable task) {
+        lane.at(nanos() + delayNanos, () -> run(task));
+    }
+
+    /// Also after a run that has thrown.
+    public void everySecond(Runnable task) {
+        after(TimeUnit.SECONDS.toNanos(1), () -> {
+            everySecond(task);
+            task.run();
+        });
+    }
+
+    /// False if the task has thrown. Any thread.
+    boolean run(Runnable task) {
+        return guard.run("gRPC call", task);
+    }
+
+    Lane lane() {
+        return lane;
+    }
+}

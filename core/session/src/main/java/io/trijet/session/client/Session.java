@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.client;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.Lane;
+import io.trijet.grpc.wire.Settings;
+import io.trijet.grpc.wire.TelemetryCommand;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.Call;
+import io.trijet.session.call.Caller;
+import io.trijet.session.call.ClientKey;
+import io.trijet.session.call.SessionLane;
+import io.trijet.session.message.Messages;
+import io.trijet.session.message.PlainBodies;
+import io.trijet.session.message.TransactionId;
+import io.trijet.shard.client.SessionConnection;
+import io.trijet.shard.request.CloseListeners;
+import io.trijet.shard.request.PendingResult;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// A client's registration at this node, with the telemetry streams on which it receives commands.
+///
+/// Owned by the session lane. The broker calls the methods of `SessionConnection`, from its own lanes.
+final class Session implements SessionConnection {
+    /// What a client asked for on a stream, and what it was last sent there.
+    static final class Stream {
+        final Call call;
+        final Settings wanted;
+
+        @Nullable
+        Settings sent;
+
+        Stream(Call call, Settings wanted) {
+            this.call = call;
+            this.wanted = wanted;
+        }
+    }
+
+    private final SessionLane lane;
+    private final Address remote;
+    private final Consumer<Session> whenExpired;
+    private final CloseListeners closings = new CloseListeners();
+
+    /// The last one has the latest settings, and gets the commands.
+    private final SequencedMap<Call, Stream> streams = new LinkedHashMap<>();
+
+    /// Registrations that wait for their result.
+    private final Set<PendingResult> pending = new LinkedHashSet<>();
+
+    private Caller caller;
+    private Heartbeat heartbeat;
+    private long registeredNanos;
+
+    Session(SessionLane lane, Caller caller, Heartbeat heartbeat, Consumer<Session> whenExpired) {
+        this.lane = lane;
+        this.caller = caller;
+        this.heartbeat = heartbeat;
+        this.whenExpired = whenExpired;
+        remote = caller.remote();
+    }
+
+    ClientKey client() {
+        return caller.client();
+    }
+
+    Stream attach(Call call, Settings wanted) {
+        var stream = new Stream(call, wanted);
+        streams.putLast(call, stream);
+        heartbeat = ClientHeartbeats.of(caller.clientId(), wanted);
+        return stream;
+    }
+
+    /// False if the stream was not one of this session's.
+    boolean detach(Call call) {
+        return streams.remove(call) != null;
+    }
+
+    boolean hasStream() {
+        return !streams.isEmpty();
+    }
+
+    Optional<Stream> latestStream() {
+        return Optional.ofNullable(streams.lastEntry()).map(Map.Entry::getValue);
+    }
+
+    /// Registers the client, as a remoting client's heartbeat does. This creates its group. `then` runs on the lane.
+    void register(BrokerRequests broker, Caller latest, Consumer<Result> then) {
+        caller = latest;
+        registeredNanos = lane.nanos();
+        var waiting = new PendingResult(remote, then);
+        pending.add(waiting);
+        broker.register(
+                caller,
+                heartbeat,
+                this,
+                result -> lane.post(() -> {
+                    pending.remove(waiting);
+                    waiting.accept(result);
+                }));
+    }
+
+    long registeredNanos() {
+        return registeredNanos;
+    }
+
+    boolean hasEnded() {
+        return closings.hasEnded();
+    }
+
+    /// Whether there is no reason to keep it: it has no stream, and the connection that it last used is closed.
+    boolean isAbandoned() {
+        return hasEnded() || (streams.isEmpty() && caller.connection().isClosed());
+    }
+
+    /// Ends the registration. The client finds its streams ended, and opens new ones unless it has shut down.
+    void end() {
+        closings.end();
+        var open = List.copyOf(streams.keySet());
+        var unanswered = List.copyOf(pending);
+        streams.clear();
+        pending.clear();
+        open.forEach(stream -> stream.answer(List.of()));
+        unanswered.forEach(each -> each.close("the session has ended"));
+    }
+
+    // ---- what the broker calls
+
+    @Override
+    public Address remote() {
+        return remote;
+    }
+
+    @Override
+    public void check(String brokerName, StoredMessage half) {
+        lane.post(() -> latestStream().ifPresent(stream -> {
+            var command = TelemetryCommand.newBuilder();
+            command.getRecoverOrphanedTransactionCommandBuilder()
+                    .setMessage(Messages.toClient(half, half.topic(), new PlainBodies()))
+                    .setTransactionId(new TransactionId(brokerName, half.queueOffset(), half.physicalOffset()).write());
+            stream.call.send(command.build());
+        }));
+    }
+
+    @Override
+    public void expired() {
+        lane.post(() -> whenExpired.accept(this));
+    }
+
+    @Override
+    public void close(String why) {
+        lane.post(this::end);
+    }
+
+    @Override
+    public void onClosed(Lane target, Runnable whenClosed) {
+        closings.add(target, whenClosed);
+    }
+}

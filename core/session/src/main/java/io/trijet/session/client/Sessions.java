@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.client;
+
+import io.trijet.grpc.wire.ClientType;
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.HeartbeatRequest;
+import io.trijet.grpc.wire.HeartbeatResponse;
+import io.trijet.grpc.wire.Resource;
+import io.trijet.grpc.wire.Settings;
+import io.trijet.grpc.wire.Status;
+import io.trijet.grpc.wire.TelemetryCommand;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.Heartbeat;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.Call;
+import io.trijet.session.call.CallPermissions;
+import io.trijet.session.call.Caller;
+import io.trijet.session.call.ClientKey;
+import io.trijet.session.call.SessionLane;
+import io.trijet.session.call.Statuses;
+import io.trijet.session.call.Times;
+import io.trijet.shard.state.Catalog;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// The version 5 clients that are registered at this node. Owned by the session lane.
+///
+/// A client has one session at a node, however many streams and connections it has. Settings on a stream start it, and
+/// so do a consumer's heartbeat and a push consumer's receive, because some clients do not reopen a stream for minutes.
+/// Every call keeps it registered. The broker's registry alone decides when a silent client expires.
+public final class Sessions {
+    /// A client whose heartbeats go to another node is registered again by its first call after this time.
+    private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private static final String LITE = "lite consumers are not supported: use a push consumer or a simple consumer";
+
+    private final SessionLane lane;
+    private final BrokerRequests broker;
+    private final SettingsRules rules;
+    private final Supplier<Catalog> catalog;
+    private final Consumer<ClientKey> whenExpired;
+    private final Map<ClientKey, Session> byClient = new LinkedHashMap<>();
+
+    public Sessions(
+            SessionLane lane,
+            BrokerRequests broker,
+            SettingsRules rules,
+            Supplier<Catalog> catalog,
+            Consumer<ClientKey> whenExpired) {
+        this.lane = lane;
+        this.broker = broker;
+        this.rules = rules;
+        this.catalog = catalog;
+        this.whenExpired = whenExpired;
+    }
+
+    // ---- telemetry streams
+
+    /// A client sends its settings at the start, for each further topic of a producer, and again every few minutes.
+    /// They are answered once the client is registered and its group exists.
+    public void command(TelemetryCommand command, Call call) {
+        var wanted = command.getSettings();
+        if (!command.hasSettings()) call.readNext();
+        else if (isLite(wanted.getClientType())) call.reject(Code.UNSUPPORTED, LITE);
+        else if (!wanted.hasPublishing() && !wanted.hasSubscription())
+            call.reject(Code.BAD_REQUEST, "there is no publishing or subscription data in settings");
+        else settle(wanted, call);
+    }
+
+    private void settle(Settings wanted, Call call) {
+        var session =
+                join(call.caller(), () -> ClientHeartbeats.of(call.caller().clientId(), wanted));
+        if (!session.detach(call))
+            call.whenOver(() -> {
+                if (session.detach(call) && !session.hasStream()) end(session);
+            });
+        var stream = session.attach(call, wanted);
+        session.register(
+                broker,
+                call.caller(),
+                result -> call.guard(() -> {
+                    if (result.code() == ResponseCode.SUCCESS) sendSettings(stream);
+                    else call.reject(Statuses.of(BrokerRequests.isTransient(result) ? new Result.Unknown("") : result));
+                    call.readNext();
+                }));
+    }
+
+    /// Unless the client has these already.
+    private void sendSettings(Session.Stream stream) {
+        var wanted = stream.wanted;
+        var name = wanted.getSubscription().getGroup().getName();
+        var group = catalog.get().whole().group(name);
+        var settings = wanted.hasPublishing()
+                ? rules.producer(wanted)
+                : rules.consumer(wanted, group == null ? GroupConfig.named(name) : group);
+        if (settings.equals(stream.sent)) return;
+        stream.sent = settings;
+        stream.call.send(TelemetryCommand.newBuilder()
+                .setStatus(Statuses.OK)
+                .setSettings(settings)
+                .build());
+    }
+
+    private static boolean isLite(ClientType type) {
+        return type == ClientType.LITE_PUSH_CONSUMER || type == ClientType.LITE_SIMPLE_CONSUMER;
+    }
+
+    /// The time-out for requests that the client has named in its settings.
+    public long requestTimeoutNanos(Caller caller) {
+        return Optional.ofNullable(byClient.get(caller.client()))
+                .flatMap(Session::latestStream)
+                .filter(stream -> stream.wanted.hasRequestTimeout())
+                .map(stream ->
+                        TimeUnit.MILLISECONDS.toNanos(Math.max(0, Times.millis(stream.wanted.getRequestTimeout()))))
+                .orElse(Call.USUAL_TIMEOUT_NANOS);
+    }
+
+    // ---- other calls
+
+    /// A producer without a stream is not registered: it could not receive transaction checks. A client whose retry
+    /// policy has changed gets its settings again.
+    public void heartbeat(HeartbeatRequest request, Call call) {
+        var caller = call.caller();
+        if (isLite(request.getClientType())) call.reject(Code.UNSUPPORTED, LITE);
+        else if (!CallPermissions.isOfConsumer(request) && !byClient.containsKey(caller.client()))
+            answer(call, Statuses.OK);
+        else {
+            var session = join(
+                    caller, () -> ClientHeartbeats.of(caller.clientId(), request.getClientType(), request.getGroup()));
+            register(
+                    session,
+                    caller,
+                    result -> call.guard(() -> {
+                        if (result.code() == ResponseCode.SUCCESS)
+                            session.latestStream().ifPresent(this::sendSettings);
+                        answer(call, BrokerRequests.isTransient(result) ? Statuses.OK : Statuses.of(result));
+                    }));
+        }
+    }
+
+    private static void answer(Call call, Status status) {
+        call.answer(HeartbeatResponse.newBuilder().setStatus(status).build());
+    }
+
+    /// A push consumer of this group asks for messages.
+    public void receives(Caller caller, Resource group) {
+        if (byClient.containsKey(caller.client())) return;
+        register(
+                join(caller, () -> ClientHeartbeats.of(caller.clientId(), ClientType.PUSH_CONSUMER, group)),
+                caller,
+                _ -> {});
+    }
+
+    /// The client makes any call.
+    public void calls(Caller caller) {
+        var session = byClient.get(caller.client());
+        if (session != null && lane.nanos() - session.registeredNanos() >= REFRESH_NANOS)
+            register(session, caller, _ -> {});
+    }
+
+    public void terminate(Caller caller) {
+        var session = byClient.get(caller.client());
+        if (session != null) end(session);
+    }
+
+    // ---- the table
+
+    public void everySecond() {
+        byClient.values().stream().filter(Session::isAbandoned).toList().forEach(this::end);
+    }
+
+    private Session join(Caller caller, Supplier<Heartbeat> heartbeat) {
+        var known = byClient.get(caller.client());
+        if (known != null && !known.hasEnded()) return known;
+        var session = new Session(lane, caller, heartbeat.get(), this::expired);
+        byClient.put(caller.client(), session);
+        return session;
+    }
+
+    private void register(Session session, Caller caller, Consumer<Result> then) {
+        session.register(broker, caller, result -> {
+            if (result.code() != ResponseCode.SUCCESS && !session.hasStream()) end(session);
+            then.accept(result);
+        });
+    }
+
+    /// Its streams stay open: a client that was only frozen might not reopen them for minutes.
+    private void expired(Session session) {
+        whenExpired.accept(session.client());
+        if (!session.hasStream()) end(session);
+    }
+
+    private void end(Session session) {
+        byClient.remove(session.client(), session);
+        session.end();
+    }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.client;
+
+import io.trijet.grpc.wire.CustomizedBackoff;
+import io.trijet.grpc.wire.ExponentialBackoff;
+import io.trijet.grpc.wire.Metric;
+import io.trijet.grpc.wire.RetryPolicy;
+import io.trijet.grpc.wire.Settings;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.session.call.Times;
+import io.trijet.shard.timer.DelayLimits;
+import io.trijet.shard.timer.DelayRules;
+import java.util.function.Supplier;
+
+/// Decides what clients are told about retries, sizes and polling (RocketMQ: `GrpcClientSettingsManager`). Pure.
+public record SettingsRules(int maxBodyBytes, Supplier<DelayLimits> delays) {
+    private static final int PRODUCER_ATTEMPTS = 3;
+    private static final long SHORTEST_PAUSE_MILLIS = 10;
+    private static final long LONGEST_PAUSE_MILLIS = 1000;
+    private static final float PAUSE_GROWTH = 2;
+    private static final int BATCH = 32;
+    /// A push consumer that is closed waits for its last polls: RocketMQ's 20 s would be close to what a service has to
+    /// stop.
+    private static final long POLL_MILLIS = 5000;
+
+    Settings producer(Settings wanted) {
+        var settings = wanted.toBuilder()
+                .setBackoffPolicy(RetryPolicy.newBuilder()
+                        .setMaxAttempts(PRODUCER_ATTEMPTS)
+                        .setExponentialBackoff(ExponentialBackoff.newBuilder()
+                                .setInitial(Times.duration(SHORTEST_PAUSE_MILLIS))
+                                .setMax(Times.duration(LONGEST_PAUSE_MILLIS))
+                                .setMultiplier(PAUSE_GROWTH)))
+                .setMetric(Metric.getDefaultInstance());
+        settings.getPublishingBuilder().setMaxBodySize(maxBodyBytes).setValidateMessageType(true);
+        return settings.build();
+    }
+
+    Settings consumer(Settings wanted, GroupConfig group) {
+        var pauses = CustomizedBackoff.newBuilder();
+        for (long millis : DelayRules.retryMillis(group, delays.get())) pauses.addNext(Times.duration(millis));
+        var settings = wanted.toBuilder()
+                .setBackoffPolicy(RetryPolicy.newBuilder()
+                        .setMaxAttempts(Math.clamp(group.maxRetries() + 1L, 1, Integer.MAX_VALUE))
+                        .setCustomizedBackoff(pauses))
+                .setMetric(Metric.getDefaultInstance());
+        settings.getSubscriptionBuilder()
+                .setFifo(group.orderly())
+                .setReceiveBatchSize(BATCH)
+                .setLongPollingTimeout(Times.duration(POLL_MILLIS));
+        return settings.build();
+    }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.message;
+
+import java.util.Optional;
+
+/// Names a half message by its place, so that any node can decide the transaction. Clients only hand it back.
+public record TransactionId(String broker, long queueOffset, long physicalOffset) {
+    private static final int PARTS = 3;
+
+    public String write() {
+        return broker + " " + queueOffset + " " + physicalOffset;
+    }
+
+    /// Empty if the text is none.
+    public static Optional<TransactionId> read(String text) {
+        var parts = text.split(" ", -1);
+        if (parts.length != PARTS) return Optional.empty();
+        try {
+            return Optional.of(new TransactionId(parts[0], Long.parseLong(parts[1]), Long.parseLong(parts[2])));
+        } catch (NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import io.trijet.grpc.wire.AckMessageRequest;
+import io.trijet.grpc.wire.AckMessageResponse;
+import io.trijet.grpc.wire.AckMessageResultEntry;
+import io.trijet.grpc.wire.ChangeInvisibleDurationRequest;
+import io.trijet.grpc.wire.ChangeInvisibleDurationResponse;
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.ForwardMessageToDeadLetterQueueRequest;
+import io.trijet.grpc.wire.ForwardMessageToDeadLetterQueueResponse;
+import io.trijet.grpc.wire.Status;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.body.BatchAck;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.Call;
+import io.trijet.session.call.Entries;
+import io.trijet.session.call.Statuses;
+import io.trijet.session.call.Times;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/// The calls of consumers about messages that they got: done, later, or never again. Owned by the session lane.
+public record Consuming(BrokerRequests broker, Renewals renewals) {
+    /// As a delay level: to the dead-letter queue at once.
+    private static final int NEVER_AGAIN = -1;
+
+    /// A message to acknowledge, with its entry in the response.
+    private record Entry(Held message, AckMessageResultEntry.Builder result) {}
+
+    /// The entries of a call are one request and one record for each broker name.
+    public void acknowledge(AckMessageRequest request, Call call) {
+        var fault = Entries.fault(request.getEntriesCount());
+        if (fault.isPresent()) {
+            call.reject(fault.get());
+            return;
+        }
+        var response = AckMessageResponse.newBuilder();
+        var byBroker = new LinkedHashMap<String, List<Entry>>();
+        for (var entry : request.getEntriesList()) {
+            var result = response.addEntriesBuilder()
+                    .setMessageId(entry.getMessageId())
+                    .setReceiptHandle(entry.getReceiptHandle());
+            var held = Held.of(request.getGroup(), request.getTopic(), entry.getReceiptHandle());
+            if (held.isEmpty()) result.setStatus(invalid(entry.getReceiptHandle()));
+            else
+                byBroker.computeIfAbsent(held.get().handle().broker(), _ -> new ArrayList<>())
+                        .add(new Entry(held.get(), result));
+        }
+        if (byBroker.isEmpty()) answer(response, call);
+        // No result comes before this loop has ended.
+        byBroker.forEach((name, entries) -> acknowledge(name, entries, call, () -> {
+            byBroker.remove(name);
+            if (byBroker.isEmpty()) answer(response, call);
+        }));
+    }
+
+    private void acknowledge(String brokerName, List<Entry> entries, Call call, Runnable then) {
+        for (var entry : entries) renewals.forget(call.caller(), entry.message);
+        Request.Encodable request = entries.size() == 1
+                ? entries.getFirst().message.acknowledge()
+                : new Request.AcknowledgeBatch(new BatchAck(
+                        brokerName,
+                        entries.stream()
+                                .map(entry -> entry.message.batchEntry())
+                                .toList()));
+        broker.ask(call, brokerName, request, result -> {
+            for (int i = 0; i < entries.size(); i++) {
+                boolean isSpent = result instanceof Result.Acknowledged(var spent) && spent.get(i);
+                entries.get(i)
+                        .result
+                        .setStatus(
+                                isSpent
+                                        ? Statuses.of(Code.INVALID_RECEIPT_HANDLE, "the receipt handle is spent")
+                                        : Statuses.of(result));
+            }
+            then.run();
+        });
+    }
+
+    private static void answer(AckMessageResponse.Builder response, Call call) {
+        var statuses = response.getEntriesBuilderList().stream()
+                .map(AckMessageResultEntry.Builder::getStatus)
+                .toList();
+        call.answer(response.setStatus(Statuses.summary(statuses)).build());
+    }
+
+    private static Status invalid(String handle) {
+        return Statuses.of(Code.INVALID_RECEIPT_HANDLE, "no receipt handle is '" + handle + "'");
+    }
+
+    public void changeTime(ChangeInvisibleDurationRequest request, Call call) {
+        var held = Held.of(request.getGroup(), request.getTopic(), request.getReceiptHandle())
+                .orElse(null);
+        if (held == null) {
+            call.reject(invalid(request.getReceiptHandle()));
+            return;
+        }
+        renewals.forget(call.caller(), held);
+        broker.ask(
+                call, held.handle().broker(), held.retryAfter(Times.millis(request.getInvisibleDuration())), result -> {
+                    var response = ChangeInvisibleDurationResponse.newBuilder().setStatus(Statuses.of(result));
+                    if (result instanceof Result.Invisible times)
+                        response.setReceiptHandle(held.handle().changed(times).write());
+                    call.answer(response.build());
+                });
+    }
+
+    /// Three steps: a renewal shows that the consumer still has the message, then it is copied, then its delivery ends.
+    /// If the last one fails, the message comes again and is not lost.
+    public void deadLetter(ForwardMessageToDeadLetterQueueRequest request, Call call) {
+        var held = Held.of(request.getGroup(), request.getTopic(), request.getReceiptHandle())
+                .orElse(null);
+        if (held == null) {
+            call.reject(invalid(request.getReceiptHandle()));
+            return;
+        }
+        var copy = new Request.SendBack(
+                held.handle().physicalOffset(),
+                held.group(),
+                NEVER_AGAIN,
+                Optional.of(held.topic()),
+                OptionalInt.empty());
+        deadLetter(
+                held,
+                List.<Request.Encodable>of(held.hideFor(HeldMessages.RENEWED_MILLIS), copy, held.acknowledge())
+                        .iterator(),
+                call);
+    }
+
+    /// A spent handle is as good as success: another consumer got the message, or it was done before. The client asks
+    /// until it gets success, and its next message in order waits for that.
+    private void deadLetter(Held held, Iterator<Request.Encodable> steps, Call call) {
+        broker.ask(call, held.handle().broker(), steps.next(), result -> {
+            if (result.code() == ResponseCode.SUCCESS && steps.hasNext()) {
+                deadLetter(held, steps, call);
+                return;
+            }
+            var status = result.code() == ResponseCode.NO_MESSAGE ? Statuses.OK : Statuses.of(result);
+            if (status.getCode() == Code.OK) renewals.forget(call.caller(), held);
+            call.answer(ForwardMessageToDeadLetterQueueResponse.newBuilder()
+                    .setStatus(status)
+                    .build());
+        });
+    }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import io.trijet.protocol.Result;
+import io.trijet.protocol.message.ReceiptHandle;
+import java.util.Optional;
+
+/// The receipt handle that gRPC clients hand back: that of the remoting protocol, and where the message stands, so
+/// that it can go to the dead letters.
+record Handle(
+        long poppedMillis, long invisibleMillis, String broker, int queueId, long queueOffset, long physicalOffset) {
+    String write() {
+        return receipt().write() + " " + physicalOffset;
+    }
+
+    ReceiptHandle receipt() {
+        return new ReceiptHandle(queueOffset, poppedMillis, invisibleMillis, broker, queueId, queueOffset);
+    }
+
+    /// Empty if the text is none.
+    static Optional<Handle> read(String text) {
+        int last = text.lastIndexOf(' ');
+        if (last < 0) return Optional.empty();
+        return ReceiptHandle.read(text.substring(0, last)).flatMap(receipt -> {
+            try {
+                return Optional.of(new Handle(
+                        receipt.poppedMillis(),
+                        receipt.invisibleMillis(),
+                        receipt.broker(),
+                        receipt.queueId(),
+                        receipt.queueOffset(),
+                        Long.parseLong(text.substring(last + 1))));
+            } catch (NumberFormatException _) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    /// After the broker has changed the message's time.
+    Handle changed(Result.Invisible times) {
+        return new Handle(times.poppedMillis(), times.invisibleMillis(), broker, queueId, queueOffset, physicalOffset);
+    }
+}

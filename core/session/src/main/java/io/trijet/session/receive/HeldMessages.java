@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/// The messages that a push consumer was sent on one connection and has not acknowledged, and when each is due for
+/// renewal. Owned by the session lane.
+///
+/// A message is renewed for at most `LONGEST_NANOS`.
+final class HeldMessages {
+    static final long LONGEST_NANOS = TimeUnit.HOURS.toNanos(3);
+    /// How long a renewal keeps a message invisible.
+    static final long RENEWED_MILLIS = 60_000;
+    /// Until the first renewal. Most messages are acknowledged before.
+    static final long FIRST_NANOS = TimeUnit.MILLISECONDS.toNanos(Receiving.GIVEN_MILLIS * 2 / 5);
+
+    static final long NEXT_NANOS = TimeUnit.MILLISECONDS.toNanos(RENEWED_MILLIS / 3);
+
+    /// `receiveNumber` is that of the latest receive when the message was sent.
+    private record Times(long begunNanos, long dueNanos, long receiveNumber) {
+        Times dueAt(long nanos) {
+            return new Times(begunNanos, nanos, receiveNumber);
+        }
+    }
+
+    /// A consumer has one receive in progress for each.
+    private record Source(String topic, String broker) {}
+
+    private final Map<Held, Times> messages = new LinkedHashMap<>();
+    private final Map<Source, Long> latestReceives = new HashMap<>();
+    private final Map<Source, String> latestAttempts = new HashMap<>();
+    private long receiveCount;
+
+    /// The consumer asks for more, which confirms that what it was sent from there has arrived. But a client repeats
+    /// the attempt id of a receive whose answer it did not get: those messages are removed and returned.
+    List<Held> asked(String topic, String broker, String attemptId) {
+        var source = new Source(topic, broker);
+        boolean isRepeated = !attemptId.isEmpty() && attemptId.equals(latestAttempts.remove(source));
+        var lost = isRepeated
+                ? take(message -> sourceOf(message).equals(source) && isUnconfirmed(message))
+                : List.<Held>of();
+        latestReceives.replace(source, ++receiveCount);
+        return lost;
+    }
+
+    void add(Held message, String attemptId, long nowNanos) {
+        latestAttempts.put(sourceOf(message), attemptId);
+        latestReceives.putIfAbsent(sourceOf(message), receiveCount);
+        messages.put(message, new Times(nowNanos, nowNanos + FIRST_NANOS, receiveCount));
+    }
+
+    void remove(Held message) {
+        messages.remove(message);
+    }
+
+    boolean isEmpty() {
+        return messages.isEmpty();
+    }
+
+    /// The messages to renew now. Forgets those that were held for too long.
+    List<Held> toRenew(long nowNanos) {
+        messages.values().removeIf(times -> nowNanos - times.begunNanos >= LONGEST_NANOS);
+        var due = new ArrayList<Held>();
+        messages.replaceAll((message, times) -> {
+            if (nowNanos - times.dueNanos < 0) return times;
+            due.add(message);
+            return times.dueAt(nowNanos + NEXT_NANOS);
+        });
+        return due;
+    }
+
+    /// A renewal failed: it is due again at `dueNanos`, if the consumer still has the message.
+    void tryAgain(Held message, long dueNanos) {
+        messages.computeIfPresent(message, (_, times) -> times.dueAt(dueNanos));
+    }
+
+    List<Held> takeAll() {
+        return take(_ -> true);
+    }
+
+    /// Removes and returns the messages that no later receive has confirmed.
+    List<Held> takeUnconfirmed() {
+        return take(this::isUnconfirmed);
+    }
+
+    private boolean isUnconfirmed(Held message) {
+        return latestReceives.getOrDefault(sourceOf(message), 0L)
+                <= Objects.requireNonNull(messages.get(message)).receiveNumber;
+    }
+
+    private List<Held> take(Predicate<Held> isTaken) {
+        var taken = messages.keySet().stream().filter(isTaken).toList();
+        taken.forEach(messages::remove);
+        return taken;
+    }
+
+    private static Source sourceOf(Held message) {
+        return new Source(message.topic(), message.handle().broker());
+    }
+}

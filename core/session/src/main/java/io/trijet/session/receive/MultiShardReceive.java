@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import io.trijet.protocol.Result;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.SessionLane;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// The receive of a simple consumer, which takes messages from the first broker name that has some. Owned by the
+/// session lane.
+///
+/// It is answered once. Messages that come after that are released.
+record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broker, Deliverer deliverer) {
+    /// A broker name that has no leader does not keep the consumer from the others.
+    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    boolean isOver() {
+        return receive.call().isOver();
+    }
+
+    /// Looks where the consumer wants to first. If there is nothing, `watch` lets it wait for all broker names.
+    void begin(Consumer<MultiShardReceive> watch) {
+        look(receive.broker(), isDone -> {
+            if (isDone || isOver()) return;
+            var end = receive.call().after(receive.endNanos() - lane.nanos(), () -> deliverer.answerNothing(receive));
+            receive.call().whenOver(end::cancel);
+            if (receive.leftMillis(lane.nanos()) > 0) watch.accept(this);
+        });
+    }
+
+    /// Takes what the broker name has. Reports once whether the consumer needs no more.
+    void look(String brokerName, Consumer<Boolean> whenLooked) {
+        boolean[] isLate = {false};
+        var patience = receive.call().after(PATIENCE_NANOS, () -> {
+            isLate[0] = true;
+            whenLooked.accept(false);
+        });
+        broker.ask(receive.call(), brokerName, receive.pop(0), result -> {
+            patience.cancel();
+            // What another broker name rejects is no answer to the consumer.
+            boolean isRejected = !Deliverer.isNothing(result)
+                    && !(result instanceof Result.Unknown)
+                    && brokerName.equals(receive.broker());
+            boolean isDone = result instanceof Result.Popped || isRejected;
+            if (isDone) deliverer.answer(receive, brokerName, result);
+            if (!isLate[0]) whenLooked.accept(isDone);
+        });
+    }
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import io.trijet.grpc.wire.FilterType;
+import io.trijet.grpc.wire.ReceiveMessageRequest;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.body.Subscription;
+import io.trijet.session.call.Call;
+import java.util.concurrent.TimeUnit;
+
+/// One call for messages: until when it waits for them, and how long they are then invisible to other consumers.
+record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, long endNanos) {
+    private static final int ALL_QUEUES = -1;
+
+    String group() {
+        return request.getGroup().getName();
+    }
+
+    String topic() {
+        return request.getMessageQueue().getTopic().getName();
+    }
+
+    /// The broker name that the consumer asks.
+    String broker() {
+        return request.getMessageQueue().getBroker().getName();
+    }
+
+    String attemptId() {
+        return request.getAttemptId();
+    }
+
+    long leftMillis(long nowNanos) {
+        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(endNanos - nowNanos));
+    }
+
+    Request.Pop pop(long pollMillis) {
+        var filter = request.getFilterExpression();
+        var wanted = Subscription.of(
+                topic(),
+                filter.getType() == FilterType.SQL ? "SQL92" : Subscription.TAG,
+                filter.getExpression().isEmpty() ? Subscription.ALL : filter.getExpression(),
+                0);
+        return new Request.Pop(
+                group(),
+                topic(),
+                ALL_QUEUES,
+                request.getBatchSize(),
+                invisibleMillis,
+                pollMillis,
+                true,
+                wanted,
+                false,
+                attemptId());
+    }
+
+    /// Asks whether there is something to pop.
+    Request.Notification notification(long pollMillis) {
+        return new Request.Notification(group(), topic(), ALL_QUEUES, pollMillis, false, "");
+    }
+}

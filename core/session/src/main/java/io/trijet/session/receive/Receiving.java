@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.ReceiveMessageRequest;
+import io.trijet.protocol.Result;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.Call;
+import io.trijet.session.call.SessionLane;
+import io.trijet.session.call.Times;
+import io.trijet.session.client.Sessions;
+import io.trijet.shard.state.Catalog;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/// The calls of consumers that want messages. Owned by the session lane.
+///
+/// A push consumer asks each broker name by itself, all at once, and waits there. A simple consumer asks one after the
+/// other: it gets what its topic has at any of them.
+public final class Receiving {
+    /// What a push consumer gets is its own for so long. If a node dies with the answer, it comes again after that.
+    static final long GIVEN_MILLIS = 20_000;
+
+    private static final long MIN_INVISIBLE_MILLIS = 10_000;
+    private static final long MAX_INVISIBLE_MILLIS = 12 * 3_600_000L;
+    private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    /// Consumers that have all of this in common may see the same.
+    private record WatchKey(String group, String topic, String user, String host) {}
+
+    private final SessionLane lane;
+    private final BrokerRequests broker;
+    private final Sessions sessions;
+    private final Renewals renewals;
+    private final Supplier<Catalog> catalog;
+    private final Deliverer deliverer;
+    private final Map<WatchKey, TopicWatch> watches = new HashMap<>();
+
+    public Receiving(
+            SessionLane lane, BrokerRequests broker, Sessions sessions, Renewals renewals, Supplier<Catalog> catalog) {
+        this.lane = lane;
+        this.broker = broker;
+        this.sessions = sessions;
+        this.renewals = renewals;
+        this.catalog = catalog;
+        deliverer = new Deliverer(lane, renewals);
+    }
+
+    public void receive(ReceiveMessageRequest request, Call call) {
+        long invisible = request.getAutoRenew()
+                ? givenMillis(request.getGroup().getName())
+                : Times.millis(request.getInvisibleDuration());
+        if (invisible < MIN_INVISIBLE_MILLIS)
+            call.reject(Code.ILLEGAL_INVISIBLE_TIME, "the invisibleTime is too small. min is " + MIN_INVISIBLE_MILLIS);
+        else if (invisible > MAX_INVISIBLE_MILLIS)
+            call.reject(Code.ILLEGAL_INVISIBLE_TIME, "the invisibleTime is too large. max is " + MAX_INVISIBLE_MILLIS);
+        else receive(new Receive(request, call, invisible, lane.nanos() + pollNanos(request, call)));
+    }
+
+    /// An ordered consumer works on many messages one after the other, and none may come to it a second time meanwhile.
+    private long givenMillis(String group) {
+        var known = catalog.get().whole().group(group);
+        return known != null && known.orderly() ? HeldMessages.RENEWED_MILLIS : GIVEN_MILLIS;
+    }
+
+    /// The deadline of a client that names no polling time is that time plus its request time-out, of which half is
+    /// left for the answer, as in RocketMQ.
+    private long pollNanos(ReceiveMessageRequest request, Call call) {
+        long wanted = request.hasLongPollingTimeout()
+                ? TimeUnit.MILLISECONDS.toNanos(Times.millis(request.getLongPollingTimeout()))
+                : call.leftNanos() - sessions.requestTimeoutNanos(call.caller()) / 2;
+        return Math.max(0, Math.min(wanted, Math.min(MAX_POLL_NANOS, call.leftNanos())));
+    }
+
+    private void receive(Receive receive) {
+        if (receive.request().getAutoRenew()) {
+            sessions.receives(receive.call().caller(), receive.request().getGroup());
+            renewals.asked(receive);
+            waitThere(receive);
+        } else new MultiShardReceive(receive, lane, broker, deliverer).begin(this::watch);
+    }
+
+    /// Asks again while there is nothing: a forwarded pop is answered sooner than the client wants, and one above a
+    /// quota at once.
+    private void waitThere(Receive receive) {
+        var call = receive.call();
+        if (call.isOver()) return;
+        broker.ask(call, receive.broker(), () -> receive.pop(receive.leftMillis(lane.nanos())), result -> {
+            if (!Deliverer.isNothing(result) || receive.leftMillis(lane.nanos()) == 0)
+                deliverer.answer(receive, receive.broker(), result);
+            else if (result instanceof Result.Throttled(long waitNanos))
+                call.after(Math.min(waitNanos, receive.endNanos() - lane.nanos()), () -> waitThere(receive));
+            else waitThere(receive);
+        });
+    }
+
+    /// Lets a receive wait that found nothing where it looked first.
+    private void watch(MultiShardReceive waiting) {
+        var receive = waiting.receive();
+        var caller = receive.call().caller();
+        var key = new WatchKey(
+                receive.group(),
+                receive.topic(),
+                caller.client().user(),
+                caller.remote().host());
+        watches.computeIfAbsent(key, _ -> new TopicWatch(lane, broker, watch -> watches.remove(key, watch)))
+                .enter(waiting);
+    }
+}

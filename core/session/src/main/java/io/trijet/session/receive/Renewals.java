@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import io.trijet.environment.Meter;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.Caller;
+import io.trijet.session.call.ClientKey;
+import io.trijet.session.call.SessionLane;
+import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.client.SharedMemberships;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/// Keeps the messages that this node sent to push consumers invisible while these work on them (RocketMQ:
+/// `DefaultReceiptHandleManager`). Owned by the session lane.
+///
+/// The node that served the receive renews, for as long as the consumer is registered in its group at any node. A
+/// renewal keeps the receipt handle, so the consumer can acknowledge at any node; the next renewal then finds the
+/// handle spent, and is the last.
+public final class Renewals {
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /// After this time a released message is visible to other consumers.
+    private static final long RELEASED_MILLIS = 1000;
+
+    private final SessionLane lane;
+    private final BrokerRequests broker;
+    private final SharedMemberships memberships;
+    private final Meter meter;
+    private final Map<ClientKey, List<Holder>> holders = new LinkedHashMap<>();
+
+    public Renewals(SessionLane lane, BrokerRequests broker, SharedMemberships memberships, Meter meter) {
+        this.meter = meter;
+        this.lane = lane;
+        this.broker = broker;
+        this.memberships = memberships;
+    }
+
+    // ---- what consumers do
+
+    /// The consumer asks a broker name for more messages. What did not reach it before is released at once, and so is
+    /// what may not have reached it on a connection that has closed.
+    void asked(Receive receive) {
+        var caller = receive.call().caller();
+        for (var holder : holdersOf(caller.client())) {
+            if (holder.isReplacedBy(caller, receive.group()))
+                release(caller, holder.messages().takeUnconfirmed());
+            if (!holder.isOf(caller, receive.group())) continue;
+            holder.received(caller, lane.nanos());
+            release(caller, holder.messages().asked(receive.topic(), receive.broker(), receive.attemptId()));
+        }
+    }
+
+    /// The messages are about to be sent to the consumer.
+    void hold(Receive receive, List<Held> messages) {
+        var caller = receive.call().caller();
+        var all = holders.computeIfAbsent(caller.client(), _ -> new ArrayList<>());
+        if (all.stream().noneMatch(each -> each.isOf(caller, receive.group())))
+            all.add(new Holder(caller, receive.group(), lane.nanos()));
+        for (var holder : all)
+            if (holder.isOf(caller, receive.group()))
+                for (var message : messages) holder.messages().add(message, receive.attemptId(), lane.nanos());
+    }
+
+    /// The consumer acknowledges the message or sets its invisible time itself.
+    void forget(Caller caller, Held message) {
+        for (var holder : holdersOf(caller.client())) holder.messages().remove(message);
+    }
+
+    /// The messages did not reach the consumer: they are soon visible again, and the attempt does not count. If this
+    /// fails, they come again when their time is over.
+    void release(Caller caller, List<Held> messages) {
+        for (var message : messages) {
+            forget(caller, message);
+            meter.add(BrokerMetric.POP_RELEASED, 1);
+            broker.askAfterwards(caller, message.handle().broker(), message.returnAfter(RELEASED_MILLIS), _ -> {});
+        }
+    }
+
+    /// The consumer has shut down: its messages are soon visible again.
+    public void releaseAll(ClientKey client) {
+        holdersOf(client).forEach(this::releaseAll);
+    }
+
+    /// The consumer's registration at this node has expired.
+    public void expired(ClientKey client) {
+        for (var holder : holdersOf(client)) holder.expired(lane.nanos());
+    }
+
+    // ---- every second
+
+    public void everySecond() {
+        holders.values()
+                .removeIf(all -> all.removeIf(holder -> holder.messages().isEmpty()) && all.isEmpty());
+        for (var all : holders.values()) all.forEach(this::look);
+    }
+
+    /// A living consumer whose connection has closed loses what may not have reached it. Nobody would get these
+    /// messages for hours if they were renewed.
+    private void look(Holder holder) {
+        long now = lane.nanos();
+        boolean isMember = isMember(holder);
+        if (holder.isGone(isMember, now)) releaseAll(holder);
+        else if (isMember && holder.isLongClosed(now))
+            release(holder.caller(), holder.messages().takeUnconfirmed());
+        for (var message : holder.messages().toRenew(now)) renew(holder, message);
+    }
+
+    /// While this node may lack the registrations of another one, unknown is not absent.
+    private boolean isMember(Holder holder) {
+        var members = memberships.of(holder.group());
+        return !memberships.isComplete()
+                || (members != null && members.ids().contains(holder.caller().clientId()));
+    }
+
+    private void renew(Holder holder, Held message) {
+        meter.add(BrokerMetric.POP_RENEWALS, 1);
+        broker.askAfterwards(
+                holder.caller(), message.handle().broker(), message.hideFor(HeldMessages.RENEWED_MILLIS), result -> {
+                    if (result.code() == ResponseCode.NO_MESSAGE)
+                        holder.messages().remove(message); // The handle is spent.
+                    else if (result.code() != ResponseCode.SUCCESS)
+                        holder.messages().tryAgain(message, lane.nanos() + RETRY_NANOS);
+                });
+    }
+
+    /// The attempt counts: a message that kills its consumers must reach the dead-letter queue.
+    private void releaseAll(Holder holder) {
+        var messages = holder.messages().takeAll();
+        meter.add(BrokerMetric.POP_RELEASED, messages.size());
+        for (var message : messages)
+            broker.askAfterwards(holder.caller(), message.handle().broker(), message.hideFor(RELEASED_MILLIS), _ -> {});
+    }
+
+    private List<Holder> holdersOf(ClientKey client) {
+        return holders.getOrDefault(client, List.of());
+    }
+}

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import io.trijet.protocol.Result;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.SessionLane;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// Receives of one consumer group that wait for messages of a topic, wherever they lie. Owned by the session lane.
+///
+/// However many wait, each broker name is asked once whether it has something, and one receive goes there when it
+/// does. Each that finds messages sends two more after it, so that many messages wake many and one message wakes one.
+final class TopicWatch {
+    private static final long POLL_MILLIS = 2500;
+    private static final int FOLLOWERS = 2;
+    /// So often a broker name may say that it has something when there is nothing to get, as when another consumer was
+    /// quicker. Then it is asked after a pause.
+    private static final int MISSES = 3;
+
+    private static final long PAUSE_MILLIS = 100;
+    /// A broker name that refuses is asked again after this time.
+    private static final long REFUSED_MILLIS = 1000;
+
+    /// Knowledge of one broker name. `isAsked`: it will say when it has something, and until then it has nothing.
+    private static final class Place {
+        private boolean isAsked;
+        private int misses;
+    }
+
+    private final SessionLane lane;
+    private final BrokerRequests broker;
+
+    private final Consumer<TopicWatch> whenEmpty;
+    private final Map<String, Place> places = new LinkedHashMap<>();
+    private final ArrayDeque<MultiShardReceive> waiting = new ArrayDeque<>();
+
+    TopicWatch(SessionLane lane, BrokerRequests broker, Consumer<TopicWatch> whenEmpty) {
+        this.broker = broker;
+        this.lane = lane;
+        this.whenEmpty = whenEmpty;
+    }
+
+    void enter(MultiShardReceive receive) {
+        // The cluster may have got a broker name.
+        for (var name : broker.brokerNames()) places.computeIfAbsent(name, _ -> new Place());
+        missed(receive, receive.receive().broker());
+    }
+
+    private void missed(MultiShardReceive receive, String name) {
+        var place = places.get(name);
+        if (place != null && !place.isAsked) {
+            place.isAsked = true;
+            long pause = ++place.misses > MISSES ? PAUSE_MILLIS : 0;
+            askAfter(pause, name, receive);
+        }
+        goOn(receive);
+    }
+
+    /// Looks at a broker name of which nothing is known, or waits.
+    private void goOn(MultiShardReceive receive) {
+        if (receive.isOver()) return;
+        var next = places.entrySet().stream()
+                .filter(place -> !place.getValue().isAsked)
+                .map(Map.Entry::getKey)
+                .findFirst();
+        next.ifPresentOrElse(name -> look(receive, name), () -> waiting.add(receive));
+    }
+
+    private void look(MultiShardReceive receive, String name) {
+        receive.look(name, isFound -> {
+            if (isFound) found(name);
+            else missed(receive, name);
+        });
+    }
+
+    private void found(String name) {
+        var place = places.get(name);
+        if (place != null) place.misses = 0;
+        wake(name, FOLLOWERS);
+    }
+
+    private void wake(String name, int most) {
+        for (int woken = 0; woken < most && !waiting.isEmpty(); ) {
+            var receive = waiting.remove();
+            if (receive.isOver()) continue;
+            look(receive, name);
+            woken++;
+        }
+    }
+
+    private void askAfter(long pauseMillis, String name, MultiShardReceive asker) {
+        if (pauseMillis == 0) ask(name, asker);
+        else lane.after(TimeUnit.MILLISECONDS.toNanos(pauseMillis), () -> ask(name, asker));
+    }
+
+    /// On behalf of one consumer that waits: the result is good for all.
+    private void ask(String name, MultiShardReceive asker) {
+        var receive = asker.receive();
+        broker.askAfterwards(
+                receive.call().caller(), name, receive.notification(POLL_MILLIS), result -> notified(name, result));
+    }
+
+    private void notified(String name, Result result) {
+        var place = places.get(name);
+        if (place == null) return;
+        waiting.removeIf(MultiShardReceive::isOver);
+        if (waiting.isEmpty() || result.equals(new Result.Available(true, false))) {
+            place.isAsked = false;
+            wake(name, 1);
+        } else {
+            place.misses = 0;
+            askAfter(result.equals(new Result.Available(false, false)) ? 0 : REFUSED_MILLIS, name, waiting.getFirst());
+        }
+        if (waiting.isEmpty() && places.values().stream().noneMatch(each -> each.isAsked)) whenEmpty.accept(this);
+    }
+}

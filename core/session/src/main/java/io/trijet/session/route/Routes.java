@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.route;
+
+import io.trijet.environment.Address;
+import io.trijet.grpc.wire.Broker;
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.Endpoints;
+import io.trijet.grpc.wire.MessageQueue;
+import io.trijet.grpc.wire.Permission;
+import io.trijet.grpc.wire.QueryAssignmentRequest;
+import io.trijet.grpc.wire.QueryAssignmentResponse;
+import io.trijet.grpc.wire.QueryRouteRequest;
+import io.trijet.grpc.wire.QueryRouteResponse;
+import io.trijet.grpc.wire.Resource;
+import io.trijet.grpc.wire.Status;
+import io.trijet.protocol.CatalogRequest;
+import io.trijet.protocol.Limits;
+import io.trijet.protocol.NameRules;
+import io.trijet.protocol.Result;
+import io.trijet.protocol.body.QueueCounts;
+import io.trijet.protocol.name.Names;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.Call;
+import io.trijet.session.call.SessionLane;
+import io.trijet.session.call.Statuses;
+import io.trijet.session.message.TopicTypes;
+import io.trijet.shard.topic.KeyPlacement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Topic routes for clients that reach every queue at every node. Owned by the session lane.
+///
+/// All queues have the same addresses, those of all nodes: so a client whose node dies goes on at another one, and
+/// never needs to know who leads.
+public final class Routes {
+    private static final long FRESH_NANOS = 2_000_000_000L;
+    private static final int MAX_KEPT = 10_000;
+
+    /// As a queue id: all queues of the broker name.
+    private static final int ALL_QUEUES = -1;
+
+    private record Known(Found found, long untilNanos) {}
+
+    /// A topic's queues on each broker name; none if there is no such topic, or if nobody answers, as the status says.
+    public record Found(Status status, List<QueueCounts> queues, KeyPlacement placement) {
+        static Found nothing(Status status) {
+            return new Found(status, List.of(), KeyPlacement.NOWHERE);
+        }
+    }
+
+    private final SessionLane lane;
+    private final BrokerRequests broker;
+    private final TopicTypes types;
+    private final Limits limits;
+    private final Supplier<List<Address>> addresses;
+    private final Map<String, Known> known = new HashMap<>();
+
+    /// `addresses` are those of all nodes for gRPC clients, this one's first.
+    public Routes(
+            SessionLane lane,
+            BrokerRequests broker,
+            TopicTypes types,
+            Limits limits,
+            Supplier<List<Address>> addresses) {
+        this.lane = lane;
+        this.broker = broker;
+        this.types = types;
+        this.limits = limits;
+        this.addresses = addresses;
+    }
+
+    public void query(QueryRouteRequest request, Call call) {
+        var topic = request.getTopic().getName();
+        var fault = Names.isSystemTopic(topic)
+                ? Optional.of("cannot access system topic " + topic)
+                : NameRules.topicFault(topic, limits);
+        if (fault.isPresent()) call.reject(Code.ILLEGAL_TOPIC, fault.get());
+        else
+            ask(topic, call, found -> {
+                var response = QueryRouteResponse.newBuilder().setStatus(found.status);
+                var endpoints = RouteEndpoints.of(addresses.get(), request.getEndpoints(), call.caller());
+                for (var counts : found.queues) addQueues(response, topic, counts, endpoints);
+                call.answer(response.build());
+            });
+    }
+
+    /// Every consumer takes from all queues: nothing has to be shared out.
+    public void assign(QueryAssignmentRequest request, Call call) {
+        queuesOf(request.getTopic().getName(), call, found -> {
+            var response = QueryAssignmentResponse.newBuilder().setStatus(found.status);
+            var endpoints = RouteEndpoints.of(addresses.get(), request.getEndpoints(), call.caller());
+            for (var counts : found.queues) {
+                if (!io.trijet.protocol.Permission.isReadable(counts.permission())) continue;
+                response.addAssignmentsBuilder()
+                        .getMessageQueueBuilder()
+                        .setTopic(request.getTopic())
+                        .setId(ALL_QUEUES)
+                        .setPermission(Permission.READ_WRITE)
+                        .setBroker(broker(counts.brokerName(), endpoints));
+            }
+            call.answer(response.build());
+        });
+    }
+
+    /// As they were a moment ago.
+    public void queuesOf(String topic, Call call, Consumer<Found> whenFound) {
+        var fresh = known.get(topic);
+        if (fresh != null && fresh.untilNanos - lane.nanos() > 0) whenFound.accept(fresh.found);
+        else ask(topic, call, whenFound);
+    }
+
+    private void ask(String topic, Call call, Consumer<Found> whenFound) {
+        broker.ask(
+                call,
+                broker.brokerNames().getFirst(),
+                new CatalogRequest.RouteOfTopic(topic, true),
+                result -> whenFound.accept(
+                        result instanceof Result.Routed routed
+                                ? remember(topic, routed)
+                                : Found.nothing(Statuses.of(result))));
+    }
+
+    private Found remember(String topic, Result.Routed routed) {
+        var queues = routed.route().queues();
+        if (known.size() >= MAX_KEPT) known.clear();
+        var found = queues.isEmpty()
+                ? Found.nothing(Statuses.of(Code.TOPIC_NOT_FOUND, "topic " + topic + " has no queues"))
+                : new Found(Statuses.OK, queues, KeyPlacement.of(routed));
+        known.put(topic, new Known(found, lane.nanos() + FRESH_NANOS));
+        return found;
+    }
+
+    private void addQueues(QueryRouteResponse.Builder response, String topic, QueueCounts counts, Endpoints endpoints) {
+        boolean isReadable = io.trijet.protocol.Permission.isReadable(counts.permission());
+        boolean isWritable = io.trijet.protocol.Permission.isWritable(counts.permission());
+        for (int id = 0; id < Math.max(counts.readQueues(), counts.writeQueues()); id++) {
+            boolean reads = isReadable && id < counts.readQueues();
+            boolean writes = isWritable && id < counts.writeQueues();
+            response.addMessageQueues(MessageQueue.newBuilder()
+                    .setTopic(Resource.newBuilder().setName(topic))
+                    .setId(id)
+                    .setPermission(permission(reads, writes))
+                    .setBroker(broker(counts.brokerName(), endpoints))
+                    .addAllAcceptMessageTypes(types.of(topic)));
+        }
+    }
+
+    private static Broker broker(String name, Endpoints endpoints) {
+        return Broker.newBuilder().setName(name).setEndpoints(endpoints).build();
+    }
+
+    private static Permission permission(boolean reads, boolean writes) {
+        if (reads) return writes ? Permission.READ_WRITE : Permission.READ;
+        return writes ? Permission.WRITE : Permission.NONE;
+    }
+}

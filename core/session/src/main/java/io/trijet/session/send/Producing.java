@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.send;
+
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.EndTransactionRequest;
+import io.trijet.grpc.wire.EndTransactionResponse;
+import io.trijet.grpc.wire.Message;
+import io.trijet.grpc.wire.MessageType;
+import io.trijet.grpc.wire.SendMessageRequest;
+import io.trijet.grpc.wire.SendMessageResponse;
+import io.trijet.grpc.wire.SendResultEntry;
+import io.trijet.protocol.QueueSet.Slot;
+import io.trijet.protocol.Request;
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.message.MessageSysFlag;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.session.call.BrokerRequests;
+import io.trijet.session.call.Call;
+import io.trijet.session.call.Caller;
+import io.trijet.session.call.Entries;
+import io.trijet.session.call.SessionLane;
+import io.trijet.session.call.Statuses;
+import io.trijet.session.message.MessageRules;
+import io.trijet.session.message.Messages;
+import io.trijet.session.message.TopicTypes;
+import io.trijet.session.message.TransactionId;
+import io.trijet.session.route.Routes;
+import io.trijet.shard.topic.KeyPlacement;
+import java.util.ArrayDeque;
+import java.util.Optional;
+
+/// The calls of producers that store messages and decide transactions. Owned by the session lane.
+public final class Producing {
+    /// The broker chooses among its queues.
+    private static final int ANY_QUEUE = -1;
+
+    private final SessionLane lane;
+    private final BrokerRequests broker;
+    private final Routes routes;
+    private final TopicTypes types;
+    private final MessageRules rules;
+    private final FeatureLevel level;
+    private int turn;
+
+    public Producing(
+            SessionLane lane,
+            BrokerRequests broker,
+            Routes routes,
+            TopicTypes types,
+            MessageRules rules,
+            FeatureLevel level) {
+        this.lane = lane;
+        this.broker = broker;
+        this.routes = routes;
+        this.types = types;
+        this.rules = rules;
+        this.level = level;
+    }
+
+    /// The messages of a call are one request and one record, as far as a `SendBatch` can hold them. If there are
+    /// several batches, each follows the result of the one before, which keeps their order.
+    public void send(SendMessageRequest request, Call call) {
+        var fault = request.getMessagesCount() == 0
+                ? Optional.of(Statuses.of(Code.MESSAGE_CORRUPTED, "no message to send"))
+                : Entries.fault(request.getMessagesCount());
+        if (fault.isPresent()) {
+            call.reject(fault.get());
+            return;
+        }
+        var response = SendMessageResponse.newBuilder();
+        var batches = new ArrayDeque<SendBatch>(2);
+        for (var message : request.getMessagesList())
+            add(
+                    message,
+                    response.addEntriesBuilder()
+                            .setMessageId(message.getSystemProperties().getMessageId()),
+                    batches,
+                    call);
+        sendNext(batches, response, call);
+    }
+
+    private void add(Message message, SendResultEntry.Builder entry, ArrayDeque<SendBatch> batches, Call call) {
+        var fault = rules.fault(message).or(() -> types.fault(message.getTopic().getName(), Messages.typeOf(message)));
+        if (fault.isEmpty()) {
+            var part = new SendBatch.Part(message, properties(message, call.caller()), entry);
+            fault = rules.fault(part.properties(), lane.wallMillis());
+            if (fault.isEmpty() && (batches.isEmpty() || !batches.getLast().add(part, rules.limits())))
+                batches.add(new SendBatch(part));
+        }
+        fault.ifPresent(entry::setStatus);
+    }
+
+    /// A leader of an earlier version would pass the sender's id on to consumers.
+    private MessageProperties properties(Message message, Caller caller) {
+        var properties = Messages.properties(message);
+        if (Messages.typeOf(message) != MessageType.TRANSACTION || level.current() < FeatureLevel.SESSIONS)
+            return properties;
+        return properties
+                .edit()
+                .setFromClient(PropertyNames.SENDER, caller.clientId())
+                .build();
+    }
+
+    private void sendNext(ArrayDeque<SendBatch> batches, SendMessageResponse.Builder response, Call call) {
+        var batch = batches.poll();
+        if (batch == null) {
+            var statuses = response.getEntriesBuilderList().stream()
+                    .map(SendResultEntry.Builder::getStatus)
+                    .toList();
+            call.answer(response.setStatus(Statuses.summary(statuses)).build());
+        } else if (!call.isOver()) {
+            routes.queuesOf(
+                    batch.topic(), call, found -> send(batch, found, call, () -> sendNext(batches, response, call)));
+        }
+    }
+
+    private void send(SendBatch batch, Routes.Found found, Call call, Runnable then) {
+        if (found.placement().current().isEmpty()) {
+            batch.rejected(
+                    found.queues().isEmpty()
+                            ? found.status()
+                            : Statuses.of(
+                                    Code.FORBIDDEN, "topic " + batch.topic() + " has no queue that may be written"));
+            call.post(then);
+            return;
+        }
+        var slot = place(batch.messageGroup(), found.placement());
+        broker.ask(call, slot.broker(), batch.request(slot.queueId()), result -> {
+            batch.ended(slot.broker(), result);
+            then.run();
+        });
+    }
+
+    /// Messages of one message group always go to the same queue; the others to each broker name in turn.
+    private Slot place(Optional<String> messageGroup, KeyPlacement placement) {
+        if (messageGroup.isPresent()) return placement.place(messageGroup.get());
+        var open = placement.current().ranges();
+        return new Slot(open.get(Math.floorMod(turn++, open.size())).broker(), ANY_QUEUE);
+    }
+
+    public void endTransaction(EndTransactionRequest request, Call call) {
+        var id = TransactionId.read(request.getTransactionId());
+        if (id.isEmpty()) {
+            call.reject(Code.INVALID_TRANSACTION_ID, "no transaction is '" + request.getTransactionId() + "'");
+            return;
+        }
+        int outcome = switch (request.getResolution()) {
+            case COMMIT -> MessageSysFlag.TRANSACTION_COMMIT;
+            case ROLLBACK -> MessageSysFlag.TRANSACTION_ROLLBACK;
+            case TRANSACTION_RESOLUTION_UNSPECIFIED, UNRECOGNIZED -> MessageSysFlag.TRANSACTION_NONE;
+        };
+        var topic = request.getTopic().getName();
+        var decision = new Request.EndTransaction(
+                Optional.of(topic),
+                topic,
+                id.get().queueOffset(),
+                id.get().physicalOffset(),
+                outcome,
+                request.getMessageId());
+        broker.ask(
+                call,
+                id.get().broker(),
+                decision,
+                result -> call.answer(EndTransactionResponse.newBuilder()
+                        .setStatus(Statuses.of(result))
+                        .build()));
+    }
+}

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session;
+
+import static io.trijet.session.SimulatedGrpcCluster.BROKER;
+import static io.trijet.session.SimulatedGrpcCluster.TOPIC;
+import static io.trijet.session.TestClient.GROUP;
+import static io.trijet.session.TestClient.named;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import io.trijet.grpc.health.HealthCheckRequest;
+import io.trijet.grpc.health.HealthCheckResponse;
+import io.trijet.grpc.health.HealthCheckResponse.ServingStatus;
+import io.trijet.grpc.reflection.ServerReflectionRequest;
+import io.trijet.grpc.reflection.ServerReflectionResponse;
+import io.trijet.grpc.reflection.ServiceResponse;
+import io.trijet.grpc.wire.ClientType;
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.HeartbeatRequest;
+import io.trijet.grpc.wire.HeartbeatResponse;
+import io.trijet.grpc.wire.TelemetryCommand;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.access.Credentials;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.session.call.Times;
+import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.config.AccessMode;
+import io.trijet.shard.config.AccessSettings;
+import io.trijet.shard.config.UserSecrets;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Who is served, and what clients learn on their streams.
+final class SessionsTest {
+    /// HMAC-SHA1 of the text `now` with the key `secret`.
+    private static final String SIGNATURE = "A6B71BBDEF5CC95EB8910EB227C32BE82C923C1A";
+
+    private static SimulatedGrpcCluster enforcing() throws IOException {
+        var access = new AccessSettings(
+                AccessMode.ENFORCING,
+                UserSecrets.unsealed(),
+                Optional.of(new Credentials("admin", "secret")),
+                false,
+                100);
+        return new SimulatedGrpcCluster(List.of(BROKER), FeatureLevel.NEWEST, settings -> settings.with(access));
+    }
+
+    private static RecordedCall heartbeat(SimulatedGrpcCluster cluster, String clientId, String signature) {
+        var headers = Map.of(
+                "x-mq-client-id",
+                clientId,
+                "x-mq-date-time",
+                "now",
+                "authorization",
+                "MQv2-HMAC-SHA1 Credential=admin, Signature=" + signature);
+        var request = HeartbeatRequest.newBuilder()
+                .setClientType(ClientType.PUSH_CONSUMER)
+                .setGroup(named(GROUP));
+        return new TestClient(cluster, 0, headers).begin(request.build(), Duration.ofSeconds(30));
+    }
+
+    private static Code code(RecordedCall heartbeat) {
+        return heartbeat
+                .received(HeartbeatResponse.class)
+                .getFirst()
+                .getStatus()
+                .getCode();
+    }
+
+    @Test
+    void calls_wait_until_the_node_knows_the_users_and_a_cancelled_one_is_not_served() throws IOException {
+        var cluster = enforcing();
+        var user = heartbeat(cluster, "user", SIGNATURE);
+        var stranger = heartbeat(cluster, "stranger", "00");
+        heartbeat(cluster, "cancelled", SIGNATURE).cancel();
+        cluster.pass(Duration.ofMillis(100));
+        assertThat(List.of(user, stranger)).noneMatch(RecordedCall::isEnded);
+
+        cluster.pass(Duration.ofSeconds(10));
+
+        assertThat(code(user)).isEqualTo(Code.OK);
+        assertThat(code(stranger)).isEqualTo(Code.UNAUTHORIZED);
+        assertThat(cluster.clients(0)).containsExactly("user");
+    }
+
+    @Test
+    void a_call_without_a_client_id_is_rejected_and_not_served() throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        var nameless = new TestClient(cluster, 0, " ");
+
+        assertThat(nameless.send(List.of(nameless.message(TOPIC, _ -> {})))
+                        .getStatus()
+                        .getCode())
+                .isEqualTo(Code.CLIENT_ID_REQUIRED);
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(cluster.count(BrokerMetric.MESSAGES_IN)).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LITE_PUSH_CONSUMER", "LITE_SIMPLE_CONSUMER"})
+    void a_lite_consumer_does_not_start(ClientType type) throws IOException {
+        var stream = new TestClient(new SimulatedGrpcCluster(), 0, "lite").stream(TestClient.consumer(type));
+
+        assertThat(stream.failure()).get().asString().startsWith("INVALID_ARGUMENT: lite consumers are not supported");
+    }
+
+    @Test
+    void a_running_consumer_gets_its_groups_new_retry_policy_with_its_next_heartbeat() throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        var client = new TestClient(cluster, 2, "client");
+        var stream = client.stream(TestClient.consumer(ClientType.PUSH_CONSUMER));
+        client.heartbeat();
+        assertThat(stream.received(TelemetryCommand.class)).hasSize(1);
+
+        cluster.createGroup(GROUP, "{\"groupRetryPolicy\":{\"customizedRetryPolicy\":{\"next\":[250,4000]}}}");
+        client.heartbeat();
+
+        assertThat(stream.received(TelemetryCommand.class)
+                        .get(1)
+                        .getSettings()
+                        .getBackoffPolicy()
+                        .getCustomizedBackoff()
+                        .getNextList())
+                .containsExactly(Times.duration(250), Times.duration(4000));
+    }
+
+    @Test
+    void a_tools_request_for_a_version_5_consumer_is_rejected_at_once() throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        new TestClient(cluster, 0, "client").withStream();
+
+        var answer = cluster.ask(
+                0,
+                RequestCode.GET_CONSUMER_RUNNING_INFO,
+                Fields.of("consumerGroup", GROUP, "clientId", "client"),
+                Response.NO_BODY);
+
+        assertThat(answer.code()).isEqualTo(ResponseCode.REQUEST_CODE_NOT_SUPPORTED);
+        assertThat(answer.remark()).contains("version 5");
+    }
+
+    @Test
+    void health_checks_and_reflection_need_neither_a_user_nor_a_client_id() throws IOException {
+        var cluster = enforcing();
+        var probe = new TestClient(cluster, 0, Map.of());
+        cluster.pass(Duration.ofSeconds(5));
+        var list = probe.begin(
+                ServerReflectionRequest.newBuilder().setListServices("").build(), TestClient.TIMEOUT);
+        var file = probe.begin(
+                ServerReflectionRequest.newBuilder()
+                        .setFileContainingSymbol("apache.rocketmq.v2.MessagingService.SendMessage")
+                        .build(),
+                TestClient.TIMEOUT);
+        var unknown =
+                probe.begin(HealthCheckRequest.newBuilder().setService("other").build(), TestClient.TIMEOUT);
+
+        assertThat(probe.call(HealthCheckRequest.getDefaultInstance(), HealthCheckResponse.class)
+                        .getStatus())
+                .isEqualTo(ServingStatus.SERVING);
+        assertThat(unknown.failure()).get().asString().startsWith("NOT_FOUND");
+        assertThat(list.received(ServerReflectionResponse.class)
+                        .getFirst()
+                        .getListServicesResponse()
+                        .getServiceList())
+                .extracting(ServiceResponse::getName)
+                .contains("apache.rocketmq.v2.MessagingService", "grpc.health.v1.Health");
+        var files = file.received(ServerReflectionResponse.class).getFirst().getFileDescriptorResponse();
+        assertThat(FileDescriptorProto.parseFrom(files.getFileDescriptorProto(0))
+                        .getDependencyCount())
+                .isEqualTo(files.getFileDescriptorProtoCount() - 1);
+    }
+}

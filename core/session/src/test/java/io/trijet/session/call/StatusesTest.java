@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.grpc.wire.Code;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.Result;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class StatusesTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        ResponseCode.TOPIC_NOT_EXIST + ", TOPIC_NOT_FOUND",
+        ResponseCode.NO_PERMISSION + ", FORBIDDEN",
+        ResponseCode.SYSTEM_BUSY + ", TOO_MANY_REQUESTS",
+        ResponseCode.NO_MESSAGE + ", INVALID_RECEIPT_HANDLE",
+        ResponseCode.SYSTEM_ERROR + ", INTERNAL_SERVER_ERROR"
+    })
+    void a_refusal_keeps_its_words(int code, Code expected) {
+        assertThat(Statuses.of(Response.refuse(code, "why"))).isEqualTo(Statuses.of(expected, "why"));
+    }
+
+    @Test
+    void success_is_ok_and_silence_a_timeout() {
+        assertThat(Statuses.of(Response.ok())).isEqualTo(Statuses.OK);
+        assertThat(Statuses.of(new Result.Unknown("lost")).getCode()).isEqualTo(Code.PROXY_TIMEOUT);
+    }
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.trijet.environment.Address;
+import io.trijet.grpc.wire.Encoding;
+import io.trijet.grpc.wire.Message;
+import io.trijet.grpc.wire.MessageType;
+import io.trijet.grpc.wire.Resource;
+import io.trijet.grpc.wire.SystemProperties;
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.message.MessageSysFlag;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.protocol.message.WireHost;
+import io.trijet.session.call.Times;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.zip.DeflaterOutputStream;
+import org.junit.jupiter.api.Test;
+
+final class MessagesTest {
+    private static final String ID = "0102FC0000000146390B3AE32E00000000";
+    private static final WireHost HOST = WireHost.of(new Address("127.0.0.1", 30911));
+
+    /// As the official Java client sends it.
+    static Message sent(Consumer<SystemProperties.Builder> more) {
+        var system = SystemProperties.newBuilder()
+                .setTag("tag")
+                .addKeys("key-0")
+                .addKeys("common")
+                .setMessageId(ID)
+                .setBodyEncoding(Encoding.IDENTITY)
+                .setMessageType(MessageType.NORMAL)
+                .setBornTimestamp(Times.point(1797867822603L))
+                .setBornHost("vm");
+        more.accept(system);
+        return Message.newBuilder()
+                .setTopic(Resource.newBuilder().setName("T"))
+                .putUserProperties("number", "0")
+                .setSystemProperties(system)
+                .setBody(ByteString.copyFromUtf8("body 0"))
+                .build();
+    }
+
+    private static StoredMessage stored(MessageProperties properties, int sysFlag, byte[] body) {
+        return new StoredMessage(
+                "T",
+                3,
+                1,
+                3330,
+                0,
+                sysFlag,
+                1797867824103L,
+                HOST,
+                1797867824129L,
+                HOST,
+                1,
+                0,
+                0,
+                MemorySegment.ofArray(body),
+                properties,
+                100);
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void a_delivery_time_that_is_no_number_is_left_out() {
+        var properties = MessageProperties.of(Map.of(PropertyNames.TIMER_DELIVER_MILLIS, "soon"));
+        var message = Messages.toClient(stored(properties, 0, utf8("body")), "T", new PlainBodies());
+        assertThat(message.getSystemProperties().hasDeliveryTimestamp()).isFalse();
+    }
+
+    @Test
+    void a_consumer_gets_what_was_sent() {
+        var properties = Messages.properties(sent(_ -> {}));
+        assertThat(properties.get(PropertyNames.UNIQUE_KEY)).contains(ID);
+        assertThat(properties.get(PropertyNames.TAGS)).contains("tag");
+        assertThat(properties.get(PropertyNames.KEYS)).contains("key-0 common");
+
+        var got = Messages.toClient(stored(properties, 0, utf8("body 0")), "T", new PlainBodies())
+                .build();
+        assertThat(got.getUserPropertiesMap()).containsOnlyKeys("number").containsEntry("number", "0");
+        assertThat(got.getBody().toStringUtf8()).isEqualTo("body 0");
+        var system = got.getSystemProperties();
+        assertThat(system.getMessageId()).isEqualTo(ID);
+        assertThat(system.getTag()).isEqualTo("tag");
+        assertThat(system.getKeysList()).containsExactly("key-0", "common");
+        assertThat(system.getMessageType()).isEqualTo(MessageType.NORMAL);
+        assertThat(system.getDeliveryAttempt()).isEqualTo(2);
+        assertThat(system.getStoreHost()).isEqualTo("127.0.0.1:30911");
+        assertThat(system.getBodyDigest().getChecksum()).isEqualTo("2C2F1EDB5AAC06C6C201D1FE8916DE7D");
+    }
+
+    @Test
+    void a_body_that_a_remoting_client_compressed_is_plain_for_clients_that_know_gzip_only() throws IOException {
+        var zipped = new ByteArrayOutputStream();
+        try (var out = new DeflaterOutputStream(zipped)) {
+            out.write(utf8("body 0"));
+        }
+        var got = Messages.toClient(
+                stored(Messages.properties(sent(_ -> {})), MessageSysFlag.COMPRESSED, zipped.toByteArray()),
+                "T",
+                new PlainBodies());
+        assertThat(got.getBody().toStringUtf8()).isEqualTo("body 0");
+        assertThat(got.getSystemProperties().getBodyEncoding()).isEqualTo(Encoding.IDENTITY);
+    }
+
+    /// One byte in the log may be a thousand at the client.
+    @Test
+    void bodies_that_would_take_too_much_memory_stay_compressed() throws IOException {
+        var zipped = new ByteArrayOutputStream();
+        try (var out = new DeflaterOutputStream(zipped)) {
+            out.write(new byte[PlainBodies.MAX_BYTES / 2 + 1]);
+        }
+        var large = stored(MessageProperties.NONE, MessageSysFlag.COMPRESSED, zipped.toByteArray());
+        var bodies = new PlainBodies();
+        assertThat(Messages.toClient(large, "T", bodies).getSystemProperties().getBodyEncoding())
+                .isEqualTo(Encoding.IDENTITY);
+        var second = Messages.toClient(large, "T", bodies);
+        assertThat(second.getSystemProperties().getBodyEncoding()).isEqualTo(Encoding.GZIP);
+        assertThat(second.getBody().toByteArray()).isEqualTo(zipped.toByteArray());
+    }
+
+    @Test
+    void the_type_follows_from_what_the_message_asks_for() {
+        assertThat(Messages.typeOf(sent(_ -> {}))).isEqualTo(MessageType.NORMAL);
+        assertThat(Messages.typeOf(sent(system -> system.setMessageGroup("a")))).isEqualTo(MessageType.FIFO);
+        assertThat(Messages.typeOf(sent(system -> system.setDeliveryTimestamp(Times.point(1)))))
+                .isEqualTo(MessageType.DELAY);
+        assertThat(Messages.typeOf(sent(system -> system.setMessageType(MessageType.TRANSACTION))))
+                .isEqualTo(MessageType.TRANSACTION);
+    }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.session.receive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+final class HeldMessagesTest {
+    private static final Held MESSAGE = new Held("g", "T", new Handle(1, 60_000, "broker-a", 0, 5, 100));
+
+    @Test
+    void a_message_is_renewed_for_a_limited_time() {
+        var held = new HeldMessages();
+        held.add(MESSAGE, "", 0);
+        assertThat(held.toRenew(HeldMessages.FIRST_NANOS - 1)).isEmpty();
+        assertThat(held.toRenew(HeldMessages.FIRST_NANOS)).containsExactly(MESSAGE);
+        assertThat(held.toRenew(HeldMessages.FIRST_NANOS + 1)).isEmpty();
+        assertThat(held.toRenew(HeldMessages.LONGEST_NANOS - 1)).containsExactly(MESSAGE);
+        assertThat(held.toRenew(HeldMessages.LONGEST_NANOS)).isEmpty();
+        assertThat(held.takeAll()).isEmpty();
+    }
+
+    @Test
+    void a_message_that_could_not_be_renewed_is_renewed_the_next_time_unless_it_is_done() {
+        var held = new HeldMessages();
+        held.add(MESSAGE, "", 0);
+        long now = HeldMessages.FIRST_NANOS;
+        assertThat(held.toRenew(now)).containsExactly(MESSAGE);
+        held.tryAgain(MESSAGE, now);
+        assertThat(held.toRenew(now + 1)).containsExactly(MESSAGE);
+        held.remove(MESSAGE);
+        held.tryAgain(MESSAGE, now);
+        assertThat(held.toRenew(now + 2)).isEmpty();
+    }
+
+    @Test
+    void neither_an_earlier_receive_nor_one_from_elsewhere_confirms_a_message() {
+        var held = new HeldMessages();
+        held.asked("T", "broker-a", "");
+        held.add(MESSAGE, "", 2);
+        held.asked("T", "broker-b", "");
+        held.asked("U", "broker-a", "");
+        assertThat(held.takeUnconfirmed()).containsExactly(MESSAGE);
+        assertThat(held.takeAll()).isEmpty();
+    }
+
+    @Test
+    void a_receive_confirms_the_messages_that_were_sent_before_it() {
+        var later = new Held("g", "T", new Handle(2, 60_000, "broker-a", 0, 6, 200));
+        var held = new HeldMessages();
+        held.add(MESSAGE, "", 1);
+        held.asked("T", "broker-a", "");
+        held.add(later, "", 1);
+        assertThat(held.takeUnconfirmed()).containsExactly(later);
+        assertThat(held.takeAll()).containsExactly(MESSAGE);
+    }
+}

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.request;
+
+import io.trijet.protocol.SignedText;
+import io.trijet.protocol.name.Language;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A client whose requests enter the node as values: a version 5 client. `proof` is the signature of its call, and
+/// `connection` the end of the network connection on which the call came.
+public record Principal(String clientId, Language language, Optional<SignedText> proof, CloseListeners connection) {
+    /// The user that it claims to be; null if its call is not signed.
+    public @Nullable String user() {
+        return proof.map(SignedText::user).orElse(null);
+    }
+}

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-package io.trijet.entrance.grpc;
-
-/// The identity of a gRPC client. A client chooses its own id and others can learn it, so the same id under another
-/// user is another client. `user` is empty if the calls are not signed.
-record ClientKey(String user, String id) {}

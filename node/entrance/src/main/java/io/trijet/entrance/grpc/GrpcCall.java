@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.grpc;
+
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.MessageLite;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.trijet.grpc.wire.Code;
+import io.trijet.runtime.metrics.ServerMetric;
+import io.trijet.session.call.Abort;
+import io.trijet.session.call.CallListener;
+import io.trijet.session.call.Caller;
+import io.trijet.session.call.Method;
+import io.trijet.session.call.Responder;
+import io.trijet.session.call.Statuses;
+import io.trijet.shard.config.Limit;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// One call on one HTTP/2 stream: passes its requests to the service, and writes its single answer within the
+/// connection's limits. Any thread may answer; its state is owned by the connection's loop.
+///
+/// The parts of an answer are sent or rejected together. If they do not all leave, the service finds the call
+/// cancelled, and releases the messages that it popped for it.
+final class GrpcCall implements Responder {
+    /// What Netty keeps for an answer that waits, beside its bytes.
+    private static final int ANSWER_BYTES = 256;
+
+    private final GrpcConnection connection;
+    private final Http2Stream stream;
+    private final RequestReader reader;
+    private Method method = Method.TELEMETRY;
+
+    /// Null unless the service has the call, and has yet to learn that it is cancelled.
+    private @Nullable CallListener listener;
+
+    /// A receive that waits for its client to read.
+    private @Nullable Runnable paused;
+
+    private boolean isEnded;
+
+    GrpcCall(GrpcConnection connection, Http2Stream stream) {
+        this.connection = connection;
+        this.stream = stream;
+        reader = new RequestReader(connection, stream, this);
+    }
+
+    RequestReader reader() {
+        return reader;
+    }
+
+    // ---- what the client does
+
+    /// With this call, its connection and its loop have so many in progress.
+    void begin(Http2Headers headers, int ofConnection, int ofLoop) {
+        var path = String.valueOf(headers.path());
+        var known = Method.at(path);
+        if (!GrpcHeaders.isGrpc(headers)) end(GrpcHeaders.NO_GRPC, 0);
+        else if (known.isEmpty())
+            abort(
+                    Abort.UNIMPLEMENTED,
+                    path.endsWith("/SyncLiteSubscription")
+                            ? "lite topics are not supported"
+                            : "there is no method " + path);
+        else {
+            method = known.get();
+            if (isWithinLimits(ofConnection, ofLoop)) open(headers);
+        }
+    }
+
+    private boolean isWithinLimits(int ofConnection, int ofLoop) {
+        var limits = connection.loop().limits();
+        if (ofLoop > limits.calls())
+            rejectAsBusy("this node has " + limits.calls()
+                    + " calls in progress, all that its heap allows (TRIJET_NODE_HEAP)");
+        else if (ofConnection > limits.connectionCalls())
+            reject(
+                    Code.TOO_MANY_REQUESTS,
+                    "this connection has " + limits.connectionCalls() + " calls in progress: "
+                            + Limit.MAX_CALLS_PER_CONNECTION.key() + " = " + limits.connectionCalls());
+        return !isEnded;
+    }
+
+    private void open(Http2Headers headers) {
+        var caller = Caller.of(connection.client(), name -> GrpcHeaders.text(headers, name));
+        listener = connection.loop().service().open(method, caller, GrpcHeaders.timeoutNanos(headers), this);
+    }
+
+    /// Only a receive waits for the client to read: the other calls have small answers, and free resources.
+    void request(byte[] bytes) {
+        var service = Objects.requireNonNull(listener);
+        if (method != Method.RECEIVE_MESSAGE) service.request(bytes);
+        else {
+            paused = () -> service.request(bytes);
+            connection.limits().whenRead(paused);
+        }
+    }
+
+    void halfClosed() {
+        if (method.isStream()) Objects.requireNonNull(listener).halfClose();
+        else reject(Code.BAD_REQUEST, "the call has no request");
+    }
+
+    /// The stream has ended. If the answer was being written, its own outcome says whether it has left.
+    void closed() {
+        if (isEnded) return;
+        markEnded();
+        cancel();
+    }
+
+    private void cancel() {
+        if (listener != null) listener.cancel();
+        listener = null;
+    }
+
+    // ---- its answer
+
+    /// Answers with an error in the service's place.
+    void reject(Code code, String why) {
+        cancel();
+        method.reject(this, Statuses.of(code, why));
+    }
+
+    private void rejectAsBusy(String why) {
+        connection.loop().meter().add(ServerMetric.GRPC_CALLS_BUSY, 1);
+        reject(Code.TOO_MANY_REQUESTS, why);
+    }
+
+    @Override
+    public void send(MessageLite message) {
+        unlessEnded(() -> {
+            var parts = List.of(message);
+            long bytes = size(parts) + ANSWER_BYTES;
+            connection.limits().queued(bytes);
+            write(parts).addListener(_ -> connection.limits().queued(-bytes));
+            connection.flushSoon();
+        });
+    }
+
+    @Override
+    public void finish(List<? extends MessageLite> parts) {
+        unlessEnded(() -> {
+            int bytes = size(parts);
+            if (!connection.limits().hasRoom(bytes))
+                rejectAsBusy("too many answers wait to be read (outbound-total); try again");
+            else {
+                var _ = write(parts);
+                end(GrpcHeaders.SUCCESS, bytes);
+            }
+        });
+    }
+
+    @Override
+    public void abort(Abort code, String why) {
+        unlessEnded(() -> {
+            cancel();
+            beginAnswer();
+            end(GrpcHeaders.failure(code, why), 0);
+        });
+    }
+
+    @Override
+    public void readNext() {
+        unlessEnded(reader::readNext);
+    }
+
+    private static int size(List<? extends MessageLite> parts) {
+        int bytes = 0;
+        for (var part : parts) bytes += RequestReader.PREFIX_BYTES + part.getSerializedSize();
+        return bytes;
+    }
+
+    private void beginAnswer() {
+        var ctx = connection.context();
+        if (stream.isHeadersSent()) return;
+        var _ = connection.encoder().writeHeaders(ctx, stream.id(), GrpcHeaders.BEGIN, 0, false, ctx.newPromise());
+    }
+
+    /// Protobuf writes straight into the buffer that goes to the socket.
+    private ChannelFuture write(List<? extends MessageLite> parts) {
+        var ctx = connection.context();
+        beginAnswer();
+        var bytes = ctx.alloc().ioBuffer(size(parts));
+        try {
+            for (var part : parts) {
+                int length = part.getSerializedSize();
+                bytes.writeByte(0).writeInt(length);
+                var output = CodedOutputStream.newInstance(bytes.internalNioBuffer(bytes.writerIndex(), length));
+                part.writeTo(output);
+                output.flush();
+                bytes.writerIndex(bytes.writerIndex() + length);
+            }
+        } catch (IOException e) {
+            bytes.release();
+            throw new IllegalStateException("a message is longer than its size", e);
+        }
+        return connection.encoder().writeData(ctx, stream.id(), bytes, 0, false, ctx.newPromise());
+    }
+
+    /// A client that is still sending is told to stop, once it has its answer.
+    private void end(Http2Headers trailers, int answerBytes) {
+        var ctx = connection.context();
+        long bytes = (long) answerBytes + ANSWER_BYTES;
+        markEnded();
+        connection.limits().queued(bytes);
+        connection
+                .encoder()
+                .writeHeaders(ctx, stream.id(), trailers, 0, true, ctx.newPromise())
+                .addListener(written -> {
+                    connection.limits().queued(-bytes);
+                    if (!written.isSuccess()) cancel();
+                    else if (stream.state().remoteSideOpen()) {
+                        var _ = connection.resetStream(ctx, stream.id(), Http2Error.NO_ERROR.code(), ctx.newPromise());
+                        connection.flushSoon();
+                    }
+                });
+        connection.flushSoon();
+    }
+
+    private void markEnded() {
+        isEnded = true;
+        reader.close();
+        if (paused != null) connection.limits().forget(paused);
+    }
+
+    private void unlessEnded(Runnable step) {
+        var loop = connection.context().executor();
+        if (!loop.inEventLoop()) loop.execute(() -> unlessEnded(step));
+        else if (!isEnded) step.run();
+    }
+}

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/// Fuzz targets for the decoders of the package of this name.
-@NullMarked
-package io.trijet.entrance.grpc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.MessageLite;
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.HeartbeatRequest;
+import io.trijet.grpc.wire.Settings;
+import io.trijet.grpc.wire.Status;
+import io.trijet.grpc.wire.TelemetryCommand;
+import io.trijet.protocol.access.Credentials;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// The process of a version 5 client: its connections, streams and heartbeats, with the habits of one language.
+final class GrpcClient {
+    static final long TIMEOUT_NANOS = 3 * RunPlan.SECOND;
+
+    private static final long STREAM_NANOS = 365 * 86_400 * RunPlan.SECOND;
+
+    /// How the official clients differ.
+    enum Habit {
+        /// Reopens its stream after a second.
+        JAVA,
+        /// Does not reopen its stream for minutes, and its simple consumer names no polling time. Python and C# are
+        /// alike.
+        GO,
+        /// Has a second stream on a connection of its own.
+        CPP,
+        /// Makes each call at any node, and sends a heartbeat every 30 s only.
+        RUST
+    }
+
+    /// The parts of an answer; none if the call has failed.
+    record Answer(List<? extends MessageLite> parts, boolean isTimedOut, Optional<GrpcLine> line) {
+        Status status() {
+            if (parts.isEmpty()) return Status.getDefaultInstance();
+            var first = (Message) parts.getFirst();
+            return (Status) first.getField(first.getDescriptorForType().findFieldByName("status"));
+        }
+
+        boolean is(Code code) {
+            return status().getCode() == code;
+        }
+    }
+
+    final SimulatedCluster cluster;
+    final RandomGenerator chance;
+    final Habit habit;
+    final String id;
+
+    private final NodeId machine;
+    private final Map<String, String> headers;
+    private final List<GrpcLine> lines = new ArrayList<>();
+    private final Map<NodeId, GrpcLine> byNode = new TreeMap<>();
+    private @Nullable GrpcLine usual;
+    private int silentCalls;
+    private boolean isRunning = true;
+
+    GrpcClient(SimulatedCluster cluster, NodeId machine, String id, Optional<Credentials> user) {
+        this.cluster = cluster;
+        this.machine = machine;
+        this.id = id;
+        chance = cluster.world().random("version 5 client " + machine + " " + id + " " + user.map(Credentials::user));
+        habit = Habit.values()[chance.nextInt(Habit.values().length)];
+        headers = SimulatedUsers.headers(id, habit.name(), user);
+    }
+
+    /// Opens its streams and sends heartbeats from now on.
+    void register(Settings settings) {
+        openStream(settings, this::line);
+        if (habit == Habit.CPP) openStream(settings, () -> anyNode().map(this::connect));
+        beat(HeartbeatRequest.newBuilder()
+                .setClientType(settings.getClientType())
+                .setGroup(settings.getSubscription().getGroup())
+                .build());
+    }
+
+    private void openStream(Settings settings, Supplier<Optional<GrpcLine>> where) {
+        Runnable again = () -> after((habit == Habit.GO ? 300 : 1) * RunPlan.SECOND, () -> openStream(settings, where));
+        where.get()
+                .ifPresentOrElse(
+                        line -> line.call(
+                                headers,
+                                TelemetryCommand.newBuilder()
+                                        .setSettings(settings)
+                                        .build(),
+                                STREAM_NANOS,
+                                _ -> again.run()),
+                        again);
+    }
+
+    private void beat(HeartbeatRequest request) {
+        call(request, _ -> {});
+        after((habit == Habit.RUST ? 30 : 10) * RunPlan.SECOND, () -> beat(request));
+    }
+
+    /// Not once the process is frozen or dead.
+    void after(long nanos, Runnable task) {
+        cluster.world().after(nanos, () -> {
+            if (isRunning) task.run();
+        });
+    }
+
+    void call(Message request, Consumer<Answer> whenEnded) {
+        call(line(), request, TIMEOUT_NANOS, whenEnded);
+    }
+
+    /// A connection on which several calls in a row get no answer is given up.
+    void call(Optional<GrpcLine> line, Message request, long timeoutNanos, Consumer<Answer> whenEnded) {
+        if (line.isEmpty()) {
+            after(100 * RunPlan.MILLI, () -> whenEnded.accept(new Answer(List.of(), false, line)));
+            return;
+        }
+        boolean[] isEnded = {false};
+        var cancel = line.get().call(headers, request, timeoutNanos, parts -> {
+            isEnded[0] = true;
+            silentCalls = 0;
+            after(0, () -> whenEnded.accept(new Answer(parts, false, line)));
+        });
+        after(timeoutNanos, () -> {
+            if (isEnded[0]) return;
+            cancel.run();
+            if (++silentCalls >= 3) line.get().hangUp();
+            whenEnded.accept(new Answer(List.of(), true, line));
+        });
+    }
+
+    /// The connection for the next call; empty while the node that it tries is not there.
+    Optional<GrpcLine> line() {
+        if (habit != Habit.RUST && usual != null && usual.isOpen()) return Optional.of(usual);
+        var line = anyNode()
+                .map(member -> byNode.compute(
+                        member.id(), (_, known) -> known != null && known.isOpen() ? known : connect(member)));
+        usual = line.orElse(null);
+        return line;
+    }
+
+    private Optional<SimulatedMember> anyNode() {
+        var reached = cluster.members().stream()
+                .filter(member -> member.letsIn()
+                        && !cluster.network().isCut(machine, member.id())
+                        && !cluster.network().isCut(member.id(), machine))
+                .toList();
+        return reached.isEmpty() ? Optional.empty() : Optional.of(reached.get(chance.nextInt(reached.size())));
+    }
+
+    private GrpcLine connect(SimulatedMember member) {
+        lines.removeIf(line -> !line.isOpen());
+        lines.add(new GrpcLine(cluster, machine, new Address("10.2.0.1", 1 + chance.nextInt(65_535)), member));
+        return lines.getLast();
+    }
+
+    /// Its connections break, and it connects again with its next call.
+    void reconnect() {
+        List.copyOf(lines).forEach(GrpcLine::hangUp);
+    }
+
+    /// Its connections stay open.
+    void freeze() {
+        isRunning = false;
+    }
+
+    void kill() {
+        freeze();
+        reconnect();
+    }
+}

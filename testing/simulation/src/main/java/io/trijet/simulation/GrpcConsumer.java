@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.grpc.wire.AckMessageRequest;
+import io.trijet.grpc.wire.AckMessageResponse;
+import io.trijet.grpc.wire.AckMessageResultEntry;
+import io.trijet.grpc.wire.ChangeInvisibleDurationRequest;
+import io.trijet.grpc.wire.ClientType;
+import io.trijet.grpc.wire.Code;
+import io.trijet.grpc.wire.Message;
+import io.trijet.grpc.wire.ReceiveMessageRequest;
+import io.trijet.grpc.wire.ReceiveMessageResponse;
+import io.trijet.grpc.wire.Resource;
+import io.trijet.grpc.wire.Settings;
+/// A push consumer or a simple consumer of version 5, which gives what it receives to a listener.
+import io.trijet.session.call.Times;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+final class GrpcConsumer {
+    private static final long POLL_MILLIS = 5000;
+    private static final long INVISIBLE_MILLIS = 10_000;
+
+    /// What a consumer reads.
+    record Source(String group, String topic, boolean isPush) {}
+
+    final GrpcClient client;
+
+    private final Source source;
+    private final BiConsumer<GrpcConsumer, List<Message>> listener;
+    private final Consumer<String> violated;
+    private final Set<String> polled = new TreeSet<>();
+    private int attempts;
+    private boolean isFull;
+
+    /// `listener` gets the messages of each answer that has some.
+    GrpcConsumer(
+            GrpcClient client,
+            Source source,
+            BiConsumer<GrpcConsumer, List<Message>> listener,
+            Consumer<String> violated) {
+        this.client = client;
+        this.source = source;
+        this.listener = listener;
+        this.violated = violated;
+    }
+
+    static Resource named(String name) {
+        return Resource.newBuilder().setName(name).build();
+    }
+
+    /// A push consumer polls all broker names at once; a simple one names them in turn.
+    GrpcConsumer start() {
+        var settings = Settings.newBuilder()
+                .setClientType(source.isPush ? ClientType.PUSH_CONSUMER : ClientType.SIMPLE_CONSUMER);
+        settings.getSubscriptionBuilder().setGroup(named(source.group));
+        client.register(settings.build());
+        var names = client.cluster.shards();
+        for (int shard = 0; shard < (source.isPush ? names.size() : 1); shard++)
+            receive(shard, client.line(), ++attempts);
+        return this;
+    }
+
+    /// Whether its group has an offset on every broker name that the cluster was formed with.
+    boolean hasStarted() {
+        return polled.containsAll(client.cluster.initialShards());
+    }
+
+    /// Its cache is full: it makes no more receives.
+    void stopReceiving() {
+        isFull = true;
+    }
+
+    static ReceiveMessageRequest.Builder request(Source source, String brokerName) {
+        var request = ReceiveMessageRequest.newBuilder()
+                .setGroup(named(source.group))
+                .setAutoRenew(source.isPush)
+                .setBatchSize(16)
+                .setLongPollingTimeout(Times.duration(POLL_MILLIS));
+        request.getMessageQueueBuilder()
+                .setTopic(named(source.topic))
+                .getBrokerBuilder()
+                .setName(brokerName);
+        return source.isPush ? request : request.setInvisibleDuration(Times.duration(INVISIBLE_MILLIS));
+    }
+
+    private void receive(int shard, Optional<GrpcLine> line, int attempt) {
+        if (isFull) return;
+        var name = client.cluster.shards().get(shard);
+        var request = request(source, name).setAttemptId(client.id + "-" + attempt);
+        if (!polled.contains(name)) request.setLongPollingTimeout(Times.duration(0));
+        else if (!source.isPush && client.habit == GrpcClient.Habit.GO) request.clearLongPollingTimeout();
+        client.call(line, request.build(), POLL_MILLIS * RunPlan.MILLI + GrpcClient.TIMEOUT_NANOS, answer -> {
+            boolean isServed = answer.is(Code.OK) || answer.is(Code.MESSAGE_NOT_FOUND);
+            if (isServed) polled.add(name);
+            if (answer.status().getMessage().startsWith("[QUOTA]"))
+                violated.accept(client.id + " got an error for its quota: "
+                        + answer.status().getMessage());
+            var messages = answer.parts().stream()
+                    .map(ReceiveMessageResponse.class::cast)
+                    .filter(ReceiveMessageResponse::hasMessage)
+                    .map(ReceiveMessageResponse::getMessage)
+                    .toList();
+            int next = source.isPush
+                    ? shard
+                    : (shard + 1) % client.cluster.shards().size();
+            // After a time-out official clients repeat the attempt id, on the connection that they have.
+            if (answer.isTimedOut() && line.orElseThrow().isOpen()) receive(next, line, attempt);
+            else if (isServed) receive(next, client.line(), ++attempts);
+            else client.after(RunPlan.SECOND, () -> receive(next, client.line(), ++attempts));
+            if (!messages.isEmpty()) listener.accept(this, messages);
+        });
+    }
+
+    /// Repeats the call until its handle is accepted or spent, as a push consumer does.
+    void acknowledge(List<Message> messages, Consumer<List<Message>> whenAccepted) {
+        var request =
+                AckMessageRequest.newBuilder().setGroup(named(source.group)).setTopic(named(source.topic));
+        for (var message : messages)
+            request.addEntriesBuilder()
+                    .setReceiptHandle(message.getSystemProperties().getReceiptHandle());
+        client.call(request.build(), answer -> {
+            var entries = answer.parts().isEmpty()
+                    ? List.<AckMessageResultEntry>of()
+                    : ((AckMessageResponse) answer.parts().getFirst()).getEntriesList();
+            var accepted = new ArrayList<Message>();
+            var open = new ArrayList<Message>();
+            for (int i = 0; i < messages.size(); i++) {
+                var code = i < entries.size() ? entries.get(i).getStatus().getCode() : Code.CODE_UNSPECIFIED;
+                if (code == Code.OK) accepted.add(messages.get(i));
+                else if (code != Code.INVALID_RECEIPT_HANDLE) open.add(messages.get(i));
+            }
+            whenAccepted.accept(accepted);
+            if (!open.isEmpty()) client.after(RunPlan.SECOND, () -> acknowledge(open, whenAccepted));
+        });
+    }
+
+    /// The listener has failed with the message, which is to come again after a second.
+    void fail(Message message) {
+        var request = ChangeInvisibleDurationRequest.newBuilder()
+                .setGroup(named(source.group))
+                .setTopic(named(source.topic))
+                .setReceiptHandle(message.getSystemProperties().getReceiptHandle())
+                .setInvisibleDuration(Times.duration(1000));
+        client.call(request.build(), answer -> {
+            if (!answer.is(Code.OK) && !answer.is(Code.INVALID_RECEIPT_HANDLE))
+                client.after(RunPlan.SECOND, () -> fail(message));
+        });
+    }
+}

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.NodeId;
+import io.trijet.grpc.wire.Message;
+import io.trijet.grpc.wire.NotifyClientTerminationRequest;
+/// Checks on the repaired cluster what holds only without faults: when the message of a push consumer moves on to a
+/// rival in its group, and in which order priorities come.
+///
+/// A slow consumer keeps its message, also when its connections break. That of a killed one moves on within 20 s, and
+/// that of a frozen one when its registration has expired. None becomes a dead letter, although each has one retry
+/// only.
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.world.LinkQuality;
+import io.trijet.world.World;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+final class GrpcDrill {
+    private static final String TOPIC = "v5-drill";
+    private static final String URGENT = "v5-urgent";
+    private static final int PRIORITIES = 3;
+    private static final NodeId MACHINE = new NodeId("drill");
+    private static final long WITHIN_NANOS = 30 * RunPlan.SECOND;
+
+    /// What happens to a consumer, and after how many seconds its rival must get the message.
+    private enum Fate {
+        SLOW(Integer.MAX_VALUE, Integer.MAX_VALUE),
+        MOVED(Integer.MAX_VALUE, Integer.MAX_VALUE),
+        KILLED(10, 20),
+        FROZEN(85, 155);
+
+        private final int fromSeconds;
+        private final int toSeconds;
+
+        Fate(int fromSeconds, int toSeconds) {
+            this.fromSeconds = fromSeconds;
+            this.toSeconds = toSeconds;
+        }
+
+        GrpcConsumer.Source source() {
+            return new GrpcConsumer.Source("v5-" + name().toLowerCase(Locale.ROOT), TOPIC, true);
+        }
+    }
+
+    private final SimulatedCluster cluster;
+    private final World world;
+    private final Demands demands;
+    private final Consumer<String> violated;
+    private final List<GrpcClient> clients = new ArrayList<>();
+    private final Map<Fate, Message> held = new EnumMap<>(Fate.class);
+    private final Map<Fate, Long> movedNanos = new EnumMap<>(Fate.class);
+
+    GrpcDrill(SimulatedCluster cluster, Demands demands, Consumer<String> violated) {
+        this.cluster = cluster;
+        this.demands = demands;
+        this.violated = violated;
+        world = cluster.world();
+    }
+
+    /// Idle time costs as much as any other, so only a quarter of the drills wait for a frozen consumer.
+    void run() {
+        var fates = world.random("drill").nextInt(4) == 0
+                ? EnumSet.allOf(Fate.class)
+                : EnumSet.range(Fate.SLOW, Fate.KILLED);
+        create();
+        var producer = new GrpcProducer(client("producer"));
+        checkPriorities(producer);
+        var consumers = new EnumMap<Fate, GrpcConsumer>(Fate.class);
+        for (var fate : fates)
+            consumers.put(
+                    fate,
+                    new GrpcConsumer(
+                                    client(fate.name()),
+                                    fate.source(),
+                                    (_, messages) -> held.putIfAbsent(fate, messages.getFirst()),
+                                    violated)
+                            .start());
+        demands.demand(
+                "the consumers of the drill start",
+                WITHIN_NANOS,
+                () -> consumers.values().stream().allMatch(GrpcConsumer::hasStarted));
+        producer.send(List.of(GrpcProducer.message(TOPIC, "drill", _ -> {})), () -> {});
+        demands.demand("the consumers of the drill get their message", WITHIN_NANOS, () -> held.size() == fates.size());
+        // Their next receives confirm that it has arrived.
+        world.runFor(RunPlan.SECOND);
+        consumers.forEach(this::befall);
+        long began = world.nanos();
+        world.runFor((fates.contains(Fate.FROZEN) ? Fate.FROZEN.toSeconds + 5 : 45) * RunPlan.SECOND);
+        consumers.forEach((fate, consumer) -> judge(fate, consumer, began));
+        clients.forEach(GrpcClient::kill);
+    }
+
+    private void create() {
+        var client = new SimulatedClient(cluster, MACHINE);
+        var kept = cluster.plan().keeping().topicAttributes();
+        var groups = Stream.of(Fate.values())
+                .map(fate -> GroupConfig.named(fate.source().group())
+                        .with(JsonObject.builder().put("retryMaxTimes", 1).build()));
+        var setups = List.of(
+                new TopicSetup(client, List.of(TOPIC), kept, 1, groups),
+                new TopicSetup(
+                        client,
+                        List.of(URGENT),
+                        kept + ",+message.type=PRIORITY",
+                        PRIORITIES,
+                        Stream.of(GroupConfig.named(URGENT))));
+        setups.forEach(TopicSetup::start);
+        demands.demand(
+                "the drill's topics are created",
+                WITHIN_NANOS,
+                () -> setups.stream().allMatch(TopicSetup::isDone));
+        cluster.network().quality(LinkQuality.PERFECT);
+        world.runFor(RunPlan.SECOND);
+    }
+
+    private GrpcClient client(String id) {
+        clients.add(new GrpcClient(cluster, MACHINE, id, SimulatedUsers.worker(cluster.plan())));
+        return clients.getLast();
+    }
+
+    /// All are sent before the consumer starts, so each broker name's first answer has all of its own.
+    private void checkPriorities(GrpcProducer producer) {
+        var messages = IntStream.range(0, 12)
+                .mapToObj(i -> GrpcProducer.message(
+                        URGENT,
+                        "urgent-" + i,
+                        system -> system.setPriority(producer.client().chance.nextInt(PRIORITIES + 1))))
+                .toList();
+        var open = new TreeSet<String>();
+        producer.send(
+                messages,
+                () -> messages.forEach(
+                        message -> open.add(message.getSystemProperties().getMessageId())));
+        demands.demand("messages with priorities are stored", WITHIN_NANOS, () -> !open.isEmpty());
+        new GrpcConsumer(
+                        client("urgent"),
+                        new GrpcConsumer.Source(URGENT, URGENT, true),
+                        (consumer, batch) -> {
+                            var levels = batch.stream()
+                                    .map(message -> Math.min(
+                                            message.getSystemProperties().getPriority(), PRIORITIES - 1))
+                                    .toList();
+                            if (!levels.equals(levels.stream()
+                                    .sorted(Comparator.reverseOrder())
+                                    .toList())) violated.accept("priorities came as " + levels);
+                            consumer.acknowledge(
+                                    batch,
+                                    done -> done.forEach(message -> open.remove(
+                                            message.getSystemProperties().getMessageId())));
+                        },
+                        violated)
+                .start();
+        demands.demand("messages with priorities are consumed", WITHIN_NANOS, open::isEmpty);
+    }
+
+    /// With users, a guest then says that the consumer has shut down.
+    private void befall(Fate fate, GrpcConsumer consumer) {
+        consumer.stopReceiving();
+        switch (fate) {
+            case SLOW -> {
+                if (!SimulatedUsers.areIn(cluster.plan())) break;
+                var guest = new GrpcClient(cluster, MACHINE, consumer.client.id, Optional.of(SimulatedUsers.GUEST));
+                for (int i = 0; i < 2; i++)
+                    guest.call(NotifyClientTerminationRequest.getDefaultInstance(), _ -> guest.kill());
+            }
+            // Rust's next receive went to another node and has confirmed nothing, and its heartbeats are too rare.
+            case MOVED -> {
+                if (consumer.client.habit != GrpcClient.Habit.RUST) consumer.client.reconnect();
+            }
+            case KILLED -> consumer.client.kill();
+            case FROZEN -> consumer.client.freeze();
+        }
+        new GrpcConsumer(
+                        client("rival of " + fate),
+                        fate.source(),
+                        (rival, messages) -> {
+                            for (var message : messages)
+                                if (isHeld(fate, message)) movedNanos.putIfAbsent(fate, world.nanos());
+                            rival.acknowledge(messages, _ -> {});
+                        },
+                        violated)
+                .start();
+    }
+
+    private boolean isHeld(Fate fate, Message message) {
+        return GrpcLoad.delivery(message).equals(GrpcLoad.delivery(Objects.requireNonNull(held.get(fate))));
+    }
+
+    private void judge(Fate fate, GrpcConsumer consumer, long beganNanos) {
+        var moved = movedNanos.get(fate);
+        long seconds = moved == null ? Integer.MAX_VALUE : (moved - beganNanos) / RunPlan.SECOND;
+        if (seconds < fate.fromSeconds || seconds > fate.toSeconds)
+            violated.accept("the message of a " + fate + " consumer with the habits of " + consumer.client.habit
+                    + (moved == null ? " did not move on" : " moved on after " + seconds + " s"));
+        if (fate == Fate.FROZEN) cluster.situations().met(Situation.VERSION_5_CONSUMER_FROZEN);
+    }
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.MessageLite;
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.session.call.Abort;
+import io.trijet.session.call.CallListener;
+import io.trijet.session.call.Caller;
+import io.trijet.session.call.ClientConnection;
+import io.trijet.session.call.Method;
+import io.trijet.session.call.Responder;
+import io.trijet.world.SimulatedConnection;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// One connection of a version 5 client to a node's `MessagingService`, in the place of HTTP/2.
+///
+/// Each event is one byte on a `SimulatedConnection`, so it is delayed, ordered and lost as TCP would. As on the real
+/// port, a node does not notice that a call is cancelled once it has answered it.
+final class GrpcLine implements SimulatedConnection.Client {
+    private static final MemorySegment TOKEN = MemorySegment.ofArray(new byte[1]);
+
+    /// The client's end of a call.
+    interface Listener {
+        /// A message on a stream.
+        default void received(MessageLite message) {}
+
+        /// Without parts if the call was aborted or its connection has closed.
+        void ended(List<? extends MessageLite> parts);
+    }
+
+    private final SimulatedMember member;
+    private final SimulatedConnection connection;
+    private final ClientConnection atNode;
+    private final ArrayDeque<Runnable> toNode = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> toClient = new ArrayDeque<>();
+    private final Set<Exchange> atClient = new LinkedHashSet<>();
+    private final Set<Exchange> served = new LinkedHashSet<>();
+    private boolean isOpen = true;
+
+    GrpcLine(SimulatedCluster cluster, NodeId client, Address from, SimulatedMember member) {
+        this.member = member;
+        atNode = new ClientConnection(from, false);
+        var ends =
+                new SimulatedConnection.Ends(cluster.world(), member.machine(), (_, bytes) -> run(toNode, bytes), this);
+        connection = new SimulatedConnection(cluster.network(), client, from, member.lane(), ends);
+        member.accepted(connection);
+        connection.onClosed(member.lane(), () -> {
+            atNode.closed();
+            List.copyOf(served).forEach(Exchange::cancelAtNode);
+        });
+    }
+
+    private static void run(ArrayDeque<Runnable> events, MemorySegment bytes) {
+        for (long i = 0; i < bytes.byteSize() && !events.isEmpty(); i++)
+            events.remove().run();
+    }
+
+    boolean isOpen() {
+        return isOpen;
+    }
+
+    /// Returns what cancels the call.
+    Runnable call(Map<String, String> headers, Message request, long timeoutNanos, Listener listener) {
+        var exchange = new Exchange(listener);
+        atClient.add(exchange);
+        send(() -> member.sessions().ifPresent(service -> {
+            served.add(exchange);
+            var caller = Caller.of(atNode, name -> headers.getOrDefault(name, ""));
+            exchange.service = service.open(Method.of(request), caller, OptionalLong.of(timeoutNanos), exchange);
+            if (served.contains(exchange)) exchange.service.request(request.toByteArray());
+        }));
+        return () -> {
+            if (atClient.remove(exchange)) send(exchange::cancelAtNode);
+        };
+    }
+
+    private void send(Runnable event) {
+        toNode.add(event);
+        connection.send(TOKEN);
+    }
+
+    void hangUp() {
+        connection.hangUp();
+        closed();
+    }
+
+    @Override
+    public void received(MemorySegment bytes) {
+        run(toClient, bytes);
+    }
+
+    @Override
+    public void closed() {
+        isOpen = false;
+        var lost = List.copyOf(atClient);
+        atClient.clear();
+        lost.forEach(exchange -> exchange.listener.ended(List.of()));
+    }
+
+    /// The node's end of a call.
+    private final class Exchange implements Responder {
+        private final Listener listener;
+        private @Nullable CallListener service;
+
+        Exchange(Listener listener) {
+            this.listener = listener;
+        }
+
+        void cancelAtNode() {
+            if (served.remove(this) && service != null) service.cancel();
+        }
+
+        @Override
+        public void send(MessageLite message) {
+            if (served.contains(this))
+                push(() -> {
+                    if (atClient.contains(this)) listener.received(message);
+                });
+        }
+
+        @Override
+        public void finish(List<? extends MessageLite> parts) {
+            if (connection.isClosedAtServer() || !served.remove(this)) return;
+            push(() -> {
+                if (atClient.remove(this)) listener.ended(parts);
+            });
+        }
+
+        @Override
+        public void abort(Abort code, String why) {
+            finish(List.of());
+        }
+
+        @Override
+        public void readNext() {}
+
+        private void push(Runnable event) {
+            toClient.add(event);
+            connection.push(TOKEN);
+        }
+    }
+}
