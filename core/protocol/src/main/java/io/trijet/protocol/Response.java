@@ -5,8 +5,7 @@ import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
 /// The content of a response, without the opaque that ties it to a request.
-public record Response(
-        @Override int code, @Override @Nullable String remark, Fields fields, MemorySegment body) implements Result {
+public record Response(int code, @Nullable String remark, Fields fields, MemorySegment body) implements Result {
     public static final MemorySegment NO_BODY = MemorySegment.NULL;
 
     public static Response ok() {

@@ -35,8 +35,8 @@ public sealed interface Result
     /// The messages of a send are stored from `queueOffset` on. Any other code than success says why they are not safe
     /// yet.
     record Sent(
-            @Override int code,
-            @Override @Nullable String remark,
+            int code,
+            @Nullable String remark,
             int queueId,
             long queueOffset,
             List<MessageId> ids,
@@ -75,7 +75,7 @@ public sealed interface Result
     }
 
     /// The request may or may not have been executed. A remoting client finds its connection closed instead.
-    record Unknown(@Override String remark) implements Result {
+    record Unknown(String remark) implements Result {
         @Override
         public int code() {
             return ResponseCode.SERVICE_NOT_AVAILABLE;

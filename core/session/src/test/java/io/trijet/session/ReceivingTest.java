@@ -109,6 +109,21 @@ final class ReceivingTest {
         next.send(1);
     }
 
+    @Test
+    void a_topic_that_a_consumer_receives_counts_among_its_subscriptions_before_its_settings_name_it() {
+        client.stream(TestClient.consumer(ClientType.SIMPLE_CONSUMER));
+
+        new TestClient(cluster, 2, "client").receive(receivingSimply(TOPIC));
+
+        cluster.await(() -> cluster.node(0)
+                .broker()
+                .parts()
+                .clients()
+                .memberships()
+                .subscriptions(GROUP)
+                .containsKey(TOPIC));
+    }
+
     // ---- in order
 
     private void sendInOrder(int queues, String... messageGroups) {

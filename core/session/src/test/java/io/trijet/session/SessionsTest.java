@@ -133,6 +133,19 @@ final class SessionsTest {
                 .containsExactly(Times.duration(250), Times.duration(4000));
     }
 
+    /// The Node.js client would open another one, and its process would never end.
+    @Test
+    void a_client_that_shuts_down_is_unregistered_and_ends_its_stream_itself() throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        var client = new TestClient(cluster, 0, "client");
+        var stream = client.stream(TestClient.consumer(ClientType.SIMPLE_CONSUMER));
+
+        client.terminate();
+
+        assertThat(cluster.clients(0)).isEmpty();
+        assertThat(stream.isEnded()).isFalse();
+    }
+
     @Test
     void a_tools_request_for_a_version_5_consumer_is_rejected_at_once() throws IOException {
         var cluster = new SimulatedGrpcCluster();

@@ -12,7 +12,6 @@ import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.ReceiveMessageResponse;
 import io.trijet.grpc.wire.Resource;
 import io.trijet.grpc.wire.Settings;
-/// A push consumer or a simple consumer of version 5, which gives what it receives to a listener.
 import io.trijet.session.call.Times;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +21,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
+/// A push consumer or a simple consumer of version 5, which gives what it receives to a listener.
 final class GrpcConsumer {
     private static final long POLL_MILLIS = 5000;
     private static final long INVISIBLE_MILLIS = 10_000;

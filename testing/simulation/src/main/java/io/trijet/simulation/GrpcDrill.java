@@ -4,12 +4,6 @@ package io.trijet.simulation;
 import io.trijet.environment.NodeId;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.NotifyClientTerminationRequest;
-/// Checks on the repaired cluster what holds only without faults: when the message of a push consumer moves on to a
-/// rival in its group, and in which order priorities come.
-///
-/// A slow consumer keeps its message, also when its connections break. That of a killed one moves on within 20 s, and
-/// that of a frozen one when its registration has expired. None becomes a dead letter, although each has one retry
-/// only.
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.world.LinkQuality;
@@ -28,6 +22,12 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+/// Checks on the repaired cluster what holds only without faults: when the message of a push consumer moves on to a
+/// rival in its group, and in which order priorities come.
+///
+/// A slow consumer keeps its message, also when its connections break. That of a killed one moves on within 20 s, and
+/// that of a frozen one when its registration has expired. None becomes a dead letter, although each has one retry
+/// only.
 final class GrpcDrill {
     private static final String TOPIC = "v5-drill";
     private static final String URGENT = "v5-urgent";

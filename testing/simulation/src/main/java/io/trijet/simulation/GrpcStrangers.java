@@ -6,14 +6,14 @@ import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.NotifyClientTerminationRequest;
 import io.trijet.grpc.wire.QueryAssignmentRequest;
 import io.trijet.grpc.wire.SendMessageRequest;
-/// Version 5 clients that may do nothing with the applications' topics and groups, and keep trying: one without a user,
-/// one with a wrong secret, and one whose user has other permissions. None of their calls may succeed.
 import io.trijet.protocol.access.Credentials;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+/// Version 5 clients that may do nothing with the applications' topics and groups, and keep trying: one without a user,
+/// one with a wrong secret, and one whose user has other permissions. None of their calls may succeed.
 final class GrpcStrangers {
     private GrpcStrangers() {}
 

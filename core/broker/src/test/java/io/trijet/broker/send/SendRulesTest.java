@@ -218,8 +218,9 @@ class SendRulesTest {
 
         assertThat(SendRules.illegalPart(part, new Decision.Accept(topic, false, 2), Limits.DEFAULT, 0))
                 .isNull();
-        assertThat(SendRules.illegalPart(part, new Decision.Accept(topic, false, 1), Limits.DEFAULT, 0)
-                        .reason())
+        assertThat(SendRules.illegalPart(part, new Decision.Accept(topic, false, 1), Limits.DEFAULT, 0))
+                .isNotNull()
+                .extracting(refusal -> refusal.reason())
                 .isEqualTo(RefusedSends.Reason.PRIORITY);
     }
 

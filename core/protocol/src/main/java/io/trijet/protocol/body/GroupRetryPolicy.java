@@ -23,7 +23,7 @@ public sealed interface GroupRetryPolicy extends JsonBody {
     @Override
     JsonObject toJson();
 
-    record Customized(@Override List<Long> delaysMillis) implements GroupRetryPolicy {
+    record Customized(List<Long> delaysMillis) implements GroupRetryPolicy {
         public Customized {
             delaysMillis = List.copyOf(delaysMillis);
             if (delaysMillis.isEmpty()

@@ -3,6 +3,7 @@ package io.trijet.session.client;
 
 import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.FilterType;
+import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.Resource;
 import io.trijet.grpc.wire.Settings;
 import io.trijet.grpc.wire.SubscriptionEntry;
@@ -12,6 +13,7 @@ import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.Subscription;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Builds the remoting heartbeats that register gRPC clients with the broker. Pure.
@@ -36,6 +38,23 @@ final class ClientHeartbeats {
     /// Of a consumer that has no stream at this node.
     static Heartbeat of(String clientId, ClientType type, Resource group) {
         return consumer(clientId, type, group, List.of());
+    }
+
+    /// With the topic of a receive of its group among the subscriptions.
+    static Heartbeat subscribed(Heartbeat before, ReceiveMessageRequest request) {
+        if (before.consumers().isEmpty()) return before;
+        var known = before.consumers().getFirst();
+        var topic = request.getMessageQueue().getTopic();
+        boolean isNews = known.group().equals(request.getGroup().getName())
+                && known.subscriptions().stream().noneMatch(each -> each.topic().equals(topic.getName()));
+        if (!isNews) return before;
+        var all = new ArrayList<>(known.subscriptions());
+        all.add(subscription(SubscriptionEntry.newBuilder()
+                .setTopic(topic)
+                .setExpression(request.getFilterExpression())
+                .build()));
+        var changed = new ConsumerRegistration(known.group(), known.type(), known.model(), known.from(), all);
+        return new Heartbeat(before.clientId(), List.of(), List.of(changed), 0, false);
     }
 
     private static Heartbeat consumer(

@@ -3,6 +3,7 @@ package io.trijet.session.client;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.Lane;
+import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.Settings;
 import io.trijet.grpc.wire.TelemetryCommand;
 import io.trijet.protocol.Result;
@@ -86,6 +87,13 @@ final class Session implements SessionConnection {
         return streams.remove(call) != null;
     }
 
+    /// True if the client was not known to subscribe to the topic of this receive.
+    boolean subscribe(ReceiveMessageRequest request) {
+        var before = heartbeat;
+        heartbeat = ClientHeartbeats.subscribed(before, request);
+        return !heartbeat.equals(before);
+    }
+
     boolean hasStream() {
         return !streams.isEmpty();
     }
@@ -123,14 +131,14 @@ final class Session implements SessionConnection {
         return hasEnded() || (streams.isEmpty() && caller.connection().isClosed());
     }
 
-    /// Ends the registration. The client finds its streams ended, and opens new ones unless it has shut down.
+    /// Ends the registration. Its streams stay open: the Node.js client would reopen them after it has shut down.
     void end() {
         closings.end();
-        var open = List.copyOf(streams.keySet());
+
         var unanswered = List.copyOf(pending);
         streams.clear();
         pending.clear();
-        open.forEach(stream -> stream.answer(List.of()));
+
         unanswered.forEach(each -> each.close("the session has ended"));
     }
 
@@ -157,9 +165,14 @@ final class Session implements SessionConnection {
         lane.post(() -> whenExpired.accept(this));
     }
 
+    /// The client finds its streams ended, and opens new ones.
     @Override
     public void close(String why) {
-        lane.post(this::end);
+        lane.post(() -> {
+            var open = List.copyOf(streams.keySet());
+            end();
+            open.forEach(stream -> stream.answer(List.of()));
+        });
     }
 
     @Override

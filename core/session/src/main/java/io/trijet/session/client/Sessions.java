@@ -5,7 +5,7 @@ import io.trijet.grpc.wire.ClientType;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.HeartbeatRequest;
 import io.trijet.grpc.wire.HeartbeatResponse;
-import io.trijet.grpc.wire.Resource;
+import io.trijet.grpc.wire.ReceiveMessageRequest;
 import io.trijet.grpc.wire.Settings;
 import io.trijet.grpc.wire.Status;
 import io.trijet.grpc.wire.TelemetryCommand;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 /// The version 5 clients that are registered at this node. Owned by the session lane.
 ///
 /// A client has one session at a node, however many streams and connections it has. Settings on a stream start it, and
-/// so do a consumer's heartbeat and a push consumer's receive, because some clients do not reopen a stream for minutes.
+/// so do a consumer's heartbeats and receives, because some clients do not reopen a stream for minutes.
 /// Every call keeps it registered. The broker's registry alone decides when a silent client expires.
 public final class Sessions {
     /// A client whose heartbeats go to another node is registered again by its first call after this time.
@@ -148,13 +148,14 @@ public final class Sessions {
         call.answer(HeartbeatResponse.newBuilder().setStatus(status).build());
     }
 
-    /// A push consumer of this group asks for messages.
-    public void receives(Caller caller, Resource group) {
-        if (byClient.containsKey(caller.client())) return;
-        register(
-                join(caller, () -> ClientHeartbeats.of(caller.clientId(), ClientType.PUSH_CONSUMER, group)),
-                caller,
-                _ -> {});
+    /// A consumer asks for messages. Its settings may name that topic only minutes later, and until then the group's
+    /// lag would leave it out.
+    public void receives(Caller caller, ReceiveMessageRequest request) {
+        var type = request.getAutoRenew() ? ClientType.PUSH_CONSUMER : ClientType.SIMPLE_CONSUMER;
+        var topic = request.getMessageQueue().getTopic();
+        if (catalog.get().whole().topic(topic.getName()) == null) return;
+        var session = join(caller, () -> ClientHeartbeats.of(caller.clientId(), type, request.getGroup()));
+        if (session.subscribe(request)) register(session, caller, _ -> {});
     }
 
     /// The client makes any call.

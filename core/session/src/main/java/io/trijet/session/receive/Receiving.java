@@ -75,8 +75,8 @@ public final class Receiving {
     }
 
     private void receive(Receive receive) {
+        sessions.receives(receive.call().caller(), receive.request());
         if (receive.request().getAutoRenew()) {
-            sessions.receives(receive.call().caller(), receive.request().getGroup());
             renewals.asked(receive);
             waitThere(receive);
         } else new MultiShardReceive(receive, lane, broker, deliverer).begin(this::watch);

@@ -134,7 +134,7 @@ final class GrpcCall implements Responder {
     public void send(MessageLite message) {
         unlessEnded(() -> {
             var parts = List.of(message);
-            long bytes = size(parts) + ANSWER_BYTES;
+            long bytes = (long) size(parts) + ANSWER_BYTES;
             connection.limits().queued(bytes);
             write(parts).addListener(_ -> connection.limits().queued(-bytes));
             connection.flushSoon();

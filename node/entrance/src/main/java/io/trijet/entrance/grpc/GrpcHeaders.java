@@ -7,6 +7,7 @@ import io.netty.util.AsciiString;
 import io.trijet.session.call.Abort;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -24,6 +25,14 @@ final class GrpcHeaders {
     static final Http2Headers NO_GRPC = ReadOnlyHttp2Headers.serverHeaders(false, AsciiString.cached("415"));
 
     private static final int MAX_TIMEOUT_DIGITS = 8;
+    private static final String UNIT_LETTERS = "numSMH";
+    private static final List<TimeUnit> UNITS = List.of(
+            TimeUnit.NANOSECONDS,
+            TimeUnit.MICROSECONDS,
+            TimeUnit.MILLISECONDS,
+            TimeUnit.SECONDS,
+            TimeUnit.MINUTES,
+            TimeUnit.HOURS);
 
     /// Clients accept 8 KiB of trailers, and a character may take nine bytes.
     private static final int MAX_MESSAGE_CHARS = 800;
@@ -45,11 +54,10 @@ final class GrpcHeaders {
     static OptionalLong timeoutNanos(Http2Headers request) {
         var text = request.get(TIMEOUT);
         if (text == null || text.length() < 2 || text.length() > MAX_TIMEOUT_DIGITS + 1) return OptionalLong.empty();
-        int unit = "numSMH".indexOf(text.charAt(text.length() - 1));
+        int unit = UNIT_LETTERS.indexOf(text.charAt(text.length() - 1));
         if (unit < 0) return OptionalLong.empty();
         try {
-            return OptionalLong.of(
-                    TimeUnit.values()[unit].toNanos(Long.parseUnsignedLong(text, 0, text.length() - 1, 10)));
+            return OptionalLong.of(UNITS.get(unit).toNanos(Long.parseUnsignedLong(text, 0, text.length() - 1, 10)));
         } catch (NumberFormatException _) {
             return OptionalLong.empty();
         }

@@ -34,7 +34,9 @@ final class SharedPortTls extends ByteToMessageDecoder {
     public void handlerAdded(ChannelHandlerContext ctx) {
         deadline = ctx.executor()
                 .schedule(
-                        () -> ctx.close(),
+                        () -> {
+                            var _ = ctx.close();
+                        },
                         loop.limits().connections().frameDeadline().toNanos(),
                         TimeUnit.NANOSECONDS);
     }

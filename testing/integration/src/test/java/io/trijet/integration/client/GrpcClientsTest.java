@@ -7,7 +7,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.trijet.environment.Address;
 import io.trijet.integration.cluster.SharedCluster;
+import io.trijet.integration.tree.SourceTree;
+import io.trijet.tools.cli.Connections;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,6 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
@@ -76,6 +84,54 @@ final class GrpcClientsTest {
 
     private static List<String> take(SimpleConsumer consumer, int count) {
         return receive(consumer, count).stream().map(GrpcClients::body).toList();
+    }
+
+    /// As the Go client does. The JDK's own client would refuse such a name.
+    @Test
+    void a_list_of_addresses_is_accepted_as_the_server_name_of_a_handshake() throws Exception {
+        var endpoints = SharedCluster.grpcEndpoints();
+        var node = Address.parse(endpoints.split(";", -1)[0]);
+        var context = SSLContext.getInstance("TLS");
+        context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        try (var socket = (SSLSocket) context.getSocketFactory().createSocket(node.host(), node.port())) {
+            var parameters = socket.getSSLParameters();
+            parameters.setServerNames(List.of(new SNIServerName(0, endpoints.getBytes(UTF_8)) {}));
+            parameters.setApplicationProtocols(new String[] {"h2"});
+            socket.setSSLParameters(parameters);
+
+            socket.startHandshake();
+
+            assertThat(socket.getApplicationProtocol()).isEqualTo("h2");
+        }
+    }
+
+    @Test
+    void the_pages_command_creates_an_ordered_group_whose_other_settings_stay() throws Exception {
+        var name = Clients.unique("payments");
+        var command = Files.readAllLines(SourceTree.root().resolve("docs/clients.md")).stream()
+                .filter(line -> line.startsWith("./trijet group create"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(SharedCluster.trijet(command.replace("./trijet ", "")
+                        .replace("payments", name)
+                        .split(" ", -1)))
+                .startsWith("0 ");
+        assertThat(SharedCluster.trijet("group", "create", name, "--max-retries", "3"))
+                .startsWith("0 ");
+
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                Connections.admin(SharedCluster.namesrv()).groups())
+                        .filteredOn(each -> each.name().equals(name))
+                        .singleElement()
+                        .satisfies(created -> {
+                            assertThat(created.orderly()).isTrue();
+                            assertThat(created.maxRetries()).isEqualTo(3);
+                            assertThat(created.retryPolicy().orElseThrow().delaysMillis())
+                                    .containsExactly(1_000L, 10_000L, 60_000L);
+                        }));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.trijet.integration.cluster;
 
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.NodePlan;
+import java.io.IOException;
 
 /// One cluster for all tests of a process that break nothing: three nodes with three broker names, in `raft`, with
 /// patient time-outs. Ends with the process.
@@ -30,6 +31,11 @@ public final class SharedCluster {
     /// For clients of version 5.
     public static String grpcEndpoints() {
         return plan().grpcEndpoints();
+    }
+
+    /// As `TestCluster.trijet`.
+    public static String trijet(String... arguments) throws IOException, InterruptedException {
+        return CLUSTER.trijet(arguments);
     }
 
     public static NodePlan node(String name) {

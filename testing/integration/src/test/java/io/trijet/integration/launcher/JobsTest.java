@@ -39,7 +39,7 @@ final class JobsTest {
                 "echo 3 passed, 1 failed",
                 "bash -c 'echo 3 passed, 0 failed; exit 70'",
                 "bash -c 'kill -9 $$'",
- "exec bash -c 'kill -9 $PPID'"
+                "exec bash -c 'kill -9 $PPID'"
             })
     void a_job_that_fails_beside_others_fails_the_run(String command) throws Exception {
         assertThat(run("share first true; share red " + command + "; share last true"))
