@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol;
 
+import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.text.Units;
 import java.util.Collections;
 import java.util.Map;
@@ -19,9 +20,6 @@ public final class Attributes {
     public static final String RESERVE_TIME = "reserve.time";
     /// How much room a topic's messages may take on each broker name, with its unit (`reservedBytes`); -1: any.
     public static final String RESERVE_SIZE = "reserve.size";
-    /// Which type of message version 5 clients may send to a topic.
-    public static final String MESSAGE_TYPE = "message.type";
-
     /// The percentage of a group's pops that take the highest priority first.
     public static final String PRIORITY_FACTOR = "priority.factor";
 
@@ -45,14 +43,14 @@ public final class Attributes {
                     NOT_RESERVED + "|" + SIZE,
                     "lite.topic.expiration",
                     "-1",
-                    MESSAGE_TYPE,
+                    TopicConfig.MESSAGE_TYPE,
                     "UNSPECIFIED|NORMAL|FIFO|DELAY|TRANSACTION|PRIORITY|MIXED"),
             Map.of(
                     RESERVE_TIME,
                     "write a number of hours, such as 720, or -1",
                     RESERVE_SIZE,
                     "write a size such as 500MiB, 10GiB or 2TiB, or -1",
-                    MESSAGE_TYPE,
+                    TopicConfig.MESSAGE_TYPE,
                     "write NORMAL, FIFO, DELAY, TRANSACTION, PRIORITY or MIXED; lite topics are not supported"));
     public static final Attributes OF_GROUP = new Attributes(Map.of(PRIORITY_FACTOR, "0?[0-9]{1,2}|100"), Map.of());
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.body;
 
-import io.trijet.protocol.Attributes;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import java.util.Collection;
@@ -19,6 +18,9 @@ public record TopicConfig(
         boolean ordered,
         SortedMap<String, String> attributes)
         implements NamedConfig<TopicConfig> {
+    /// The attribute that says which type of message version 5 clients may send.
+    public static final String MESSAGE_TYPE = "message.type";
+
     public TopicConfig {
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
     }
@@ -40,7 +42,7 @@ public record TopicConfig(
 
     /// Its attribute `message.type`; empty if it has none.
     public String messageType() {
-        return attributes.getOrDefault(Attributes.MESSAGE_TYPE, "");
+        return attributes.getOrDefault(MESSAGE_TYPE, "");
     }
 
     /// Whether a topic with these settings on its broker names is a FIFO topic.
