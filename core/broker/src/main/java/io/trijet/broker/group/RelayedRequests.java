@@ -209,7 +209,9 @@ public final class RelayedRequests implements Feature {
 
     private static void refuseAbsent(String group, String clientId, Exchange exchange) {
         exchange.refuse(
-                ResponseCode.SYSTEM_ERROR, "the consumer '" + clientId + "' of group " + group + " is not connected");
+                ResponseCode.SYSTEM_ERROR,
+                "the consumer '" + clientId + "' of group " + group
+                        + " is not connected here, or is a version 5 client, to which this request is not relayed");
     }
 
     private static void refuseBusy(Exchange exchange) {
