@@ -96,8 +96,16 @@ final class SimulatedMember {
 
     /// Begins with its first client, so that runs without version 5 clients have none of its events.
     Optional<MessagingService> sessions() {
-        if (sessions.isEmpty()) sessions = broker().map(node -> new MessagingService(node.parts(), this::letsIn));
+        if (sessions.isEmpty()) sessions = broker().map(this::openGrpcPort);
         return sessions;
+    }
+
+    private MessagingService openGrpcPort(BrokerNode node) {
+        var parts = node.parts();
+        parts.routes()
+                .grpc()
+                .listensAt(new Address(parts.config().own().broker().host(), 8081));
+        return new MessagingService(parts, this::letsIn);
     }
 
     /// True while clients can connect.

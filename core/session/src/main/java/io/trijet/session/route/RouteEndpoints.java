@@ -15,6 +15,8 @@ final class RouteEndpoints {
 
     /// `nodes` are the addresses of all nodes, this one's first; `configured` is what the client was given by its user.
     static Endpoints of(List<Address> nodes, Endpoints configured, Caller caller) {
+        // A call can arrive between the opening of the port and the report of its address.
+        if (nodes.isEmpty()) return configured;
         boolean hasNames = nodes.stream().anyMatch(node -> scheme(node.host()) == AddressScheme.DOMAIN_NAME);
         boolean takesOne = !takesList(caller, hasNames);
         if (takesOne && configured.getAddressesCount() == 1) return configured;

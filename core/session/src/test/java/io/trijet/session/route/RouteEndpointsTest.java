@@ -48,6 +48,12 @@ final class RouteEndpointsTest {
                 .isEqualTo(count);
     }
 
+    @Test
+    void a_node_that_knows_no_address_yet_returns_the_one_that_the_client_has() {
+        assertThat(RouteEndpoints.of(List.of(), CONFIGURED, caller("JAVA", false)))
+                .isEqualTo(CONFIGURED);
+    }
+
     private static void assertHosts(Endpoints endpoints, AddressScheme scheme, String... hosts) {
         assertThat(endpoints.getScheme()).isEqualTo(scheme);
         assertThat(endpoints.getAddressesList())
