@@ -76,17 +76,30 @@ final class GrpcClient {
     }
 
     /// Opens its streams and sends heartbeats from now on.
-    void register(Settings settings) {
-        openStream(settings, this::line);
-        if (habit == Habit.CPP) openStream(settings, () -> anyNode().map(this::connect));
+    void register(Settings settings, Consumer<TelemetryCommand> commands) {
+        openStream(settings, commands, this::line);
+        if (habit == Habit.CPP) openStream(settings, commands, () -> anyNode().map(this::connect));
         beat(HeartbeatRequest.newBuilder()
                 .setClientType(settings.getClientType())
                 .setGroup(settings.getSubscription().getGroup())
                 .build());
     }
 
-    private void openStream(Settings settings, Supplier<Optional<GrpcLine>> where) {
-        Runnable again = () -> after((habit == Habit.GO ? 300 : 1) * RunPlan.SECOND, () -> openStream(settings, where));
+    private void openStream(
+            Settings settings, Consumer<TelemetryCommand> commands, Supplier<Optional<GrpcLine>> where) {
+        Runnable again = () ->
+                after((habit == Habit.GO ? 300 : 1) * RunPlan.SECOND, () -> openStream(settings, commands, where));
+        var listener = new GrpcLine.Listener() {
+            @Override
+            public void received(MessageLite command) {
+                after(0, () -> commands.accept((TelemetryCommand) command));
+            }
+
+            @Override
+            public void ended(List<? extends MessageLite> parts) {
+                again.run();
+            }
+        };
         where.get()
                 .ifPresentOrElse(
                         line -> line.call(
@@ -95,7 +108,7 @@ final class GrpcClient {
                                         .setSettings(settings)
                                         .build(),
                                 STREAM_NANOS,
-                                _ -> again.run()),
+                                listener),
                         again);
     }
 

@@ -59,7 +59,7 @@ final class GrpcConsumer {
         var settings = Settings.newBuilder()
                 .setClientType(source.isPush ? ClientType.PUSH_CONSUMER : ClientType.SIMPLE_CONSUMER);
         settings.getSubscriptionBuilder().setGroup(named(source.group));
-        client.register(settings.build());
+        client.register(settings.build(), _ -> {});
         var names = client.cluster.shards();
         for (int shard = 0; shard < (source.isPush ? names.size() : 1); shard++)
             receive(shard, client.line(), ++attempts);

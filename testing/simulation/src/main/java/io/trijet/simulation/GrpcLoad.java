@@ -19,11 +19,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The version 5 applications of a run with `Fault.VERSION_5`: a producer, and two consumers each of a push group, a
+/// The version 5 applications of a run with `Fault.VERSION_5`: two producers, and two consumers each of a push group, a
 /// simple group under a quota, and an ordered group. Listeners are quick, slow or fail. With users, strangers try too.
 ///
 /// Each acknowledged message must be consumed by each group of its topic, and an ordered group must get it in order.
@@ -48,6 +49,7 @@ final class GrpcLoad {
     private final Map<GrpcConsumer.Source, GroupLedger> ledgers = new LinkedHashMap<>();
     private final List<GrpcClient> clients = new ArrayList<>();
     private final boolean isPlanned;
+    private Optional<GrpcPayments> payments = Optional.empty();
     private int sent;
     private boolean isSending;
     private boolean isFinishing;
@@ -92,6 +94,8 @@ final class GrpcLoad {
                 WITHIN_NANOS,
                 () -> consumers.stream().allMatch(GrpcConsumer::hasStarted));
         send(new GrpcProducer(client(MACHINES.getFirst(), "producer")));
+        payments = Optional.of(new GrpcPayments(client(MACHINES.getLast(), "payer"), id -> owe(TOPIC, id)));
+        payments.get().start(hasWrongClocks());
         if (SimulatedUsers.areIn(cluster.plan()))
             clients.addAll(GrpcStrangers.start(cluster, MACHINES.getLast(), violated));
     }
@@ -136,12 +140,14 @@ final class GrpcLoad {
                 .limit(1 + chance.nextInt(3))
                 .toList();
         producer.send(messages, () -> {
-            ledgers.forEach((source, ledger) -> {
-                if (source.topic().equals(topic))
-                    messages.forEach(
-                            message -> ledger.sent(message.getSystemProperties().getMessageId()));
-            });
+            messages.forEach(message -> owe(topic, message.getSystemProperties().getMessageId()));
             producer.client().after(chance.nextLong(400 * RunPlan.MILLI), () -> send(producer));
+        });
+    }
+
+    private void owe(String topic, String id) {
+        ledgers.forEach((source, ledger) -> {
+            if (source.topic().equals(topic)) ledger.sent(id);
         });
     }
 
@@ -165,6 +171,8 @@ final class GrpcLoad {
             if (!message.getBody()
                     .equals(GrpcProducer.message(source.topic(), id, _ -> {}).getBody()))
                 violated.accept(id + " has another body than it was sent with");
+            if (payments.filter(payer -> payer.isWithheld(id)).isPresent())
+                violated.accept(id + " was delivered, although it is recalled or not committed");
             int habit = isFinishing ? -1 : chance.nextInt(20);
             if (habit == 0) consumer.fail(message);
             else if (habit == 1 && source.isPush())
@@ -183,14 +191,27 @@ final class GrpcLoad {
                         message -> ledger.acknowledged(delivery(message).id())));
     }
 
+    private boolean hasWrongClocks() {
+        var faults = cluster.plan().faults();
+        return faults.contains(Fault.CLOCK_JUMP) || faults.contains(Fault.WRONG_CLOCK);
+    }
+
+    /// After the repair. A new instance answers the remaining checks: the first one may have no stream for minutes.
+    void endTransactions() {
+        payments.ifPresent(payer -> {
+            payer.stop();
+            payer.answerChecksAt(client(MACHINES.getFirst(), "payer"));
+            demands.demand("version 5 transactions finish", WITHIN_NANOS, payer::hasStopped);
+        });
+    }
+
     /// After the repair. Where a clock was wrong, nobody can say when a message is visible again.
     void finish() {
         if (!isPlanned) return;
         isFinishing = true;
         cluster.theArchive().ifPresent(SimulatedArchive::heal);
         demands.demand("the version 5 producer finishes", WITHIN_NANOS, () -> !isSending);
-        var faults = cluster.plan().faults();
-        if (!faults.contains(Fault.CLOCK_JUMP) && !faults.contains(Fault.WRONG_CLOCK)) {
+        if (!hasWrongClocks()) {
             new GrpcDrill(cluster, demands, violated).run();
             cluster.world().runUntil(() -> ledgers.values().stream().allMatch(GroupLedger::isDone), WITHIN_NANOS);
             ledgers.values().forEach(GroupLedger::checkDone);

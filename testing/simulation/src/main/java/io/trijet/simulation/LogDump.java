@@ -3,6 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.message.PropertyNames;
+import io.trijet.shard.timer.WaitingMessage;
 import io.trijet.simulation.checker.DelayedMessages;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.simulation.checker.ReplicaContents;
@@ -77,11 +78,12 @@ final class LogDump {
                     .orElse(0L);
             if (due == 0) continue;
             long reference = MessageCodec.preparedTransactionOffset(payload, at);
-            boolean isDelivered = own.equals(topic);
+            boolean isDelivered = !WaitingMessage.isTopic(own);
             if (reference != 0)
                 found.ends(new DelayedMessages.Ending(
                         position, reference, isDelivered ? MessageCodec.storeTimestamp(payload, at) : due, due));
-            if (!isDelivered) found.waits(new DelayedMessages.Waiting(position, id, due));
+            boolean isRecalled = properties.contains(PropertyNames.TIMER_RECALLED_KEY);
+            if (!isDelivered && !isRecalled) found.waits(new DelayedMessages.Waiting(position, id, due));
         }
     }
 

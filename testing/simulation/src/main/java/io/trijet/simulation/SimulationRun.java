@@ -192,6 +192,7 @@ final class SimulationRun {
     /// The load ends, and replicas become equal.
     private void settle() {
         fifo.finish();
+        version5.endTransactions();
         load.finish(convergence::nothingIsPending);
         version5.finish();
         // Views are up to half a second old.
