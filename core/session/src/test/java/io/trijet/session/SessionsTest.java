@@ -114,6 +114,15 @@ final class SessionsTest {
     }
 
     @Test
+    void a_client_of_an_unknown_type_does_not_start() throws IOException {
+        var settings = TestClient.consumer(ClientType.PUSH_CONSUMER).setClientTypeValue(99);
+
+        var stream = new TestClient(new SimulatedGrpcCluster(), 0, "later").stream(settings);
+
+        assertThat(stream.failure()).get().asString().endsWith("unknown client type 99");
+    }
+
+    @Test
     void a_running_consumer_gets_its_groups_new_retry_policy_with_its_next_heartbeat() throws IOException {
         var cluster = new SimulatedGrpcCluster();
         var client = new TestClient(cluster, 2, "client");

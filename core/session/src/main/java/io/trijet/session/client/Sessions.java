@@ -68,6 +68,8 @@ public final class Sessions {
         var wanted = command.getSettings();
         if (!command.hasSettings()) call.readNext();
         else if (isLite(wanted.getClientType())) call.reject(Code.UNSUPPORTED, LITE);
+        else if (wanted.getClientType() == ClientType.UNRECOGNIZED)
+            call.reject(Code.UNRECOGNIZED_CLIENT_TYPE, "unknown client type " + wanted.getClientTypeValue());
         else if (!wanted.hasPublishing() && !wanted.hasSubscription())
             call.reject(Code.BAD_REQUEST, "there is no publishing or subscription data in settings");
         else settle(wanted, call);
