@@ -4,6 +4,9 @@ package io.trijet.simulation;
 import io.trijet.environment.NodeId;
 import io.trijet.grpc.wire.Message;
 import io.trijet.grpc.wire.NotifyClientTerminationRequest;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.world.LinkQuality;
@@ -117,6 +120,14 @@ final class GrpcDrill {
                         kept + ",+message.type=PRIORITY",
                         PRIORITIES,
                         Stream.of(GroupConfig.named(URGENT))));
+        // The operator of the FIFO topic may have closed all broker names that these topics are on.
+        for (var broker : cluster.initialShards())
+            setups.getFirst()
+                    .add(new SimulatedClient.Ask(
+                            RequestCode.ADD_WRITE_PERM_OF_BROKER,
+                            Fields.of("brokerName", broker),
+                            Response.NO_BODY,
+                            GrpcClient.TIMEOUT_NANOS));
         setups.forEach(TopicSetup::start);
         demands.demand(
                 "the drill's topics are created",

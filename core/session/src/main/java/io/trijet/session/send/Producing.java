@@ -121,7 +121,9 @@ public final class Producing {
                     found.queues().isEmpty()
                             ? found.status()
                             : Statuses.of(
-                                    Code.FORBIDDEN, "topic " + batch.topic() + " has no queue that may be written"));
+                                    Code.FORBIDDEN,
+                                    "topic " + batch.topic()
+                                            + " has no writable queue: see its permission, and the broker names that wipeWritePerm closed"));
             call.post(then);
             return;
         }
