@@ -11,6 +11,7 @@
     <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>http</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>session</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-haproxy</artifactId><version>${netty.version}</version></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId><version>${netty.version}</version></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-sse</artifactId></dependency>

@@ -12,13 +12,13 @@ const KUBERNETES = "kubernetes/trijet.yaml";
 const read = (file) => readFileSync(file, "utf8");
 const files = process.argv[2];
 
-function composeErrors() {
+function composeErrors(file) {
   const { $schema: _, ...schema } = JSON.parse(read("node_modules/dclint/schemas/compose.schema.json"));
   const ajv = new Ajv({ strict: false, allErrors: true });
   addFormats(ajv);
   const fits = ajv.compile(schema);
-  fits(parse(read(`${files}/compose.yaml`), { merge: true }));
-  return (fits.errors ?? []).map((error) => `compose.yaml${error.instancePath}: ${error.message} ${JSON.stringify(error.params)}`);
+  fits(parse(read(`${files}/${file}`), { merge: true }));
+  return (fits.errors ?? []).map((error) => `${file}${error.instancePath}: ${error.message} ${JSON.stringify(error.params)}`);
 }
 
 /** The objects as TypeScript, whose compiler refuses unknown, missing and wrong fields of literals. */
@@ -54,6 +54,6 @@ function imageErrors() {
   );
 }
 
-const errors = [...composeErrors(), ...kubernetesErrors(read(`${files}/${KUBERNETES}`), 3), ...kubernetesErrors(withFiveNodes(), 5), ...imageErrors()];
+const errors = [...["compose.yaml", "compose.one-address.yaml"].flatMap(composeErrors), ...kubernetesErrors(read(`${files}/${KUBERNETES}`), 3), ...kubernetesErrors(withFiveNodes(), 5), ...imageErrors()];
 for (const error of errors) console.error(error);
 process.exit(errors.length === 0 ? 0 : 1);

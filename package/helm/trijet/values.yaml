@@ -8,6 +8,15 @@ initialNodes: 3
 # 'trijet node remove'.
 nodes: 3
 
+# The Service RELEASE-clients, which routes then name instead of the pods: clients need no new route after a failover.
+oneAddress:
+  enabled: false
+  # LoadBalancer for clients outside of Kubernetes.
+  type: ClusterIP
+  # The name at which clients reach it. Empty: the Service's own.
+  host: ""
+  annotations: {}
+
 # Lines of the nodes' configuration file (docs/configuration.md).
 settings:
   retention: 72h

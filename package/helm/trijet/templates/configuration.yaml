@@ -19,6 +19,9 @@ data:
     namesrv-listen = 0.0.0.0:9876
     grpc-listen = 0.0.0.0:8081
     http-listen = 0.0.0.0:8071
+    {{- if .Values.oneAddress.enabled }}
+    public-host = {{ .Values.oneAddress.host | default (printf "%s-clients.%s.svc" $name .Release.Namespace) }}
+    {{- end }}
     {{- range $key, $value := .Values.settings }}
     {{ $key }} = {{ $value }}
     {{- end }}

@@ -3,6 +3,7 @@ package io.trijet.tools;
 
 import io.trijet.tools.cli.AclCommand;
 import io.trijet.tools.cli.ApplyCommand;
+import io.trijet.tools.cli.BalancerCommand;
 import io.trijet.tools.cli.BrokerCommand;
 import io.trijet.tools.cli.ClusterCommand;
 import io.trijet.tools.cli.CommandLineProgram;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
 /// The operator's command line: `trijet status`, `send`, `consume`, `promote`, `verify`, `leader`, `node`,
-/// `cluster`, `broker`, `upgrade`, `config`, `topic`, `group`, `message`, `mirror`, `user`, `acl`, `quota`,
+/// `cluster`, `broker`, `balancer`, `upgrade`, `config`, `topic`, `group`, `message`, `mirror`, `user`, `acl`, `quota`,
 /// `apply`, `export` and `takeover`.
 @Command(
         name = "trijet",
@@ -44,6 +45,7 @@ import picocli.CommandLine.ScopeType;
             NodeActions.class,
             ClusterCommand.class,
             BrokerCommand.class,
+            BalancerCommand.class,
             UpgradeCommand.class,
             SettingsCommand.class,
             TopicCommand.class,

@@ -185,17 +185,18 @@ public final class BrokerNode implements AutoCloseable {
         return parts;
     }
 
-    /// To be stopped later: leads nothing any more as soon as others can, and lets clients learn that from
-    /// their routes. What they ask here until then is handed over. `whenRetired` hears on a lane once nothing
-    /// had to be handed over for a second, or after `atMost`; here and now where nobody takes over by itself.
-    /// It hears false where nobody could: then the node goes on as if it had not been asked.
+    /// To be stopped later: leads nothing any more as soon as others can, and lets clients learn that. What they ask
+    /// here until then is forwarded. `whenSteppedDown` hears on a lane once no producer is connected and nothing
+    /// had to be forwarded for a second, or after `atMost`; here and now where nobody takes over by itself. It
+    /// hears false where nobody could: then the node goes on as if it had not been asked.
     public void stepDown(Duration atMost, Consumer<Boolean> whenSteppedDown) {
         if (!config.electsLeaders() || config.members().size() == 1) {
             whenSteppedDown.accept(true);
             return;
         }
         detector.yieldLeads();
-        forwarder.whenQuiet(leads::isNoneHere, clock.nanos() + atMost.toNanos(), () -> {
+        var moves = parts.requests().moves();
+        forwarder.whenQuiet(() -> leads.isNoneHere() && !moves.hasProducers(), clock.nanos() + atMost.toNanos(), () -> {
             boolean isSteppedDown = leads.isNoneHere();
             if (!isSteppedDown) detector.stay();
             whenSteppedDown.accept(isSteppedDown);

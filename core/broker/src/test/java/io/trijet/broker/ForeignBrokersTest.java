@@ -34,7 +34,7 @@ class ForeignBrokersTest {
     private final TestCluster cluster = new TestCluster(
             ReplicationMode.SINGLE,
             1,
-            settings -> settings.with(new NameServerSettings(true, ""))
+            settings -> settings.with(new NameServerSettings(true, "", Optional.empty()))
                     .with(settings.limits().with(Limit.MAX_FOREIGN_BROKERS, 3).with(Limit.MAX_FOREIGN_TOPICS, 6)));
 
     private TestClient client() {

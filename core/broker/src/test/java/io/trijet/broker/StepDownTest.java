@@ -3,7 +3,10 @@ package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.Heartbeat;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.BrokerMetric;
 import java.time.Duration;
@@ -11,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A node that will be stopped lets its clients go first.
 final class StepDownTest {
@@ -60,6 +65,22 @@ final class StepDownTest {
         assertThat(outcomes).containsExactly(true);
         assertThat(stale.sendMessage("T", "still served").code()).isIn(STORED);
         assertThat(cluster.node(0).count(BrokerMetric.CLIENTS_SENT_AWAY)).isZero();
+    }
+
+    /// It may send only every few seconds, and learns of the new leader with its next route poll.
+    @ParameterizedTest
+    @CsvSource({"shop, 35", "CLIENT_INNER_PRODUCER, 1"})
+    void it_waits_the_whole_time_while_a_producer_is_connected(String producerGroup, int seconds) {
+        var cluster = started(ReplicationMode.RAFT);
+        var heartbeat = new Heartbeat("c1", List.of(producerGroup), List.of(), 0, false);
+        new TestClient(cluster, cluster.node(0)).ask(RequestCode.HEART_BEAT, Fields.NONE, heartbeat.encode());
+        long began = cluster.world.nanos();
+        stepDown(cluster, 0, Duration.ofSeconds(35));
+        handOver(cluster);
+        cluster.pass(Duration.ofSeconds(36));
+
+        assertThat(outcomes).containsExactly(true);
+        assertThat(Duration.ofNanos(steppedDown.getFirst() - began).toSeconds()).isEqualTo(seconds);
     }
 
     @Test

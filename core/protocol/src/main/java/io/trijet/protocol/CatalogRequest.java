@@ -99,7 +99,10 @@ public sealed interface CatalogRequest extends Request {
                     to("GET_ROUTEINFO_BY_TOPIC", 105, NODE, ANY_REPLICA),
                     (in, _) -> new RouteOfTopic(in.text("topic"), in.flag("trijetOwnBrokers", false)),
                     (route, _) -> route(route.topic())),
-            command(to("GET_BROKER_CLUSTER_INFO", 106, NODE, ANY_REPLICA), (_, _) -> new DescribeCluster(), nothing()),
+            command(
+                    to("GET_BROKER_CLUSTER_INFO", 106, NODE, ANY_REPLICA),
+                    (in, _) -> new DescribeCluster(in.flag("trijetNodes", false)),
+                    nothing()),
             command(
                     to("GET_ALL_TOPIC_LIST_FROM_NAMESERVER", 206, NODE, ANY_REPLICA),
                     (_, _) -> new AllTopicNames(),
@@ -221,7 +224,8 @@ public sealed interface CatalogRequest extends Request {
     /// `ownBrokers`: without those of other clusters that are registered here.
     record RouteOfTopic(String topic, boolean ownBrokers) implements CatalogRequest, Encodable {}
 
-    record DescribeCluster() implements CatalogRequest {}
+    /// `ofNodes`: with the addresses of the nodes, also if routes name a public one.
+    record DescribeCluster(boolean ofNodes) implements CatalogRequest {}
 
     record AllTopicNames() implements CatalogRequest {}
 

@@ -90,7 +90,7 @@ public final class MessagingService implements CallService {
         var broker = new BrokerRequests(
                 node.requests().router(), () -> config.added().open(), lane);
         access = node.cluster().access();
-        routes = new Routes(lane, broker, types, limits, node.routes().grpc()::all);
+        routes = new Routes(lane, broker, types, limits, node.routes().grpc());
         renewals = new Renewals(
                 lane, broker, node.clients().memberships(), node.environment().meter());
         sessions =

@@ -80,6 +80,7 @@ public enum BrokerMetric implements Metric {
     DOORS_SHUT(Unit.COUNT, "Times clients were shut out: no majority, or the node's own disk did not keep up (raft)."),
     REQUESTS_TOO_EARLY(Unit.COUNT, "Connections closed because the node was not ready to serve."),
     CLIENTS_SENT_AWAY(Unit.COUNT, "Requests that came while the node was leaving: told to go elsewhere."),
+    CLIENTS_MOVED(Unit.COUNT, "Clients that were told to connect to public-host again, to reach a better node."),
     CHECKPOINTS(Unit.COUNT, "Checkpoints of the broker state that were written."),
     REBUILDS(Unit.COUNT, "Times the broker state was rebuilt from a checkpoint."),
     DISK_USED_PERMILLE(Kind.GAUGE, Unit.COUNT, "How full the data disk is, in thousandths."),

@@ -17,9 +17,9 @@ public record ShardContext(NodeConfig config, String name, int number, Environme
         return number == 0;
     }
 
-    /// Where clients reach this shard on this node.
-    public Address clientAddress() {
-        return config.addressOf(number);
+    /// The address that messages and their ids name, at which tools ask for them.
+    public Address storeHost() {
+        return config.publicAddress().flatMap(one -> one.storeHostOf(number)).orElse(config.addressOf(number));
     }
 
     public Clock clock() {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab;
 
+import io.trijet.harness.balancer.BuiltInBalancer;
+import io.trijet.harness.balancer.OneAddress;
 import io.trijet.harness.cluster.ClusterDirectory;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.ClusterMode;
@@ -52,6 +54,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -61,6 +64,7 @@ import java.util.TreeMap;
 public final class Lab implements AutoCloseable {
     /// Below the data directory: what other clusters keep while they run.
     private static final String OTHERS = "other-clusters";
+    private static final Duration BALANCER_READY = Duration.ofMinutes(2);
     private static final Duration LEAVING = Duration.ofSeconds(5);
 
     private final FileChannel held;
@@ -68,11 +72,19 @@ public final class Lab implements AutoCloseable {
     private final NodeProcesses processes;
     private final ClusterReader cluster;
     private final Front front;
+    private final Optional<BuiltInBalancer> balancer;
 
     /// Settings of a lab: its data directory, its ports and who may come in, how it starts nodes,
-    /// how it forms a cluster where there is none, and how it looks after one.
+    /// how it forms a cluster where there is none, how it looks after one, and where its load balancer
+    /// listens, if it has one.
     public record Settings(
-            Path data, PortPlan ports, ListenAddress entrance, NodeCommand command, Forming forming, Care care) {}
+            Path data,
+            PortPlan ports,
+            ListenAddress entrance,
+            NodeCommand command,
+            Forming forming,
+            Care care,
+            Optional<OneAddress> oneAddress) {}
 
     /// Settings of a new cluster, besides its mode.
     /// Without `groups` it has as many broker names as the mode usually has.
@@ -100,7 +112,13 @@ public final class Lab implements AutoCloseable {
     }
 
     private Lab(
-            FileChannel held, ClusterDirectory directory, NodeProcesses processes, ClusterReader cluster, Front front) {
+            FileChannel held,
+            ClusterDirectory directory,
+            NodeProcesses processes,
+            ClusterReader cluster,
+            Front front,
+            Optional<BuiltInBalancer> balancer) {
+        this.balancer = balancer;
         this.held = held;
         this.directory = directory;
         this.processes = processes;
@@ -113,6 +131,7 @@ public final class Lab implements AutoCloseable {
         var held = hold(settings.data());
         try {
             FreePorts.requireFree(settings.ports().lab(), "the lab");
+            if (settings.oneAddress().isPresent()) settings.oneAddress().get().requireFree();
             NodeFaults.restoreAll(settings.data());
             if (fresh) new ClusterDirectory(settings.data()).discard();
             return assemble(settings, held);
@@ -128,7 +147,9 @@ public final class Lab implements AutoCloseable {
                 ClusterDirectory.securityOf(settings.data()), settings.forming().security(), settings.command());
         security.use();
         var ways = relays.isPresent() ? relays.get() : PeerAddresses.direct();
-        var directory = new ClusterDirectory(settings.data(), ways, security.settings());
+        var keys = new TreeMap<>(security.settings());
+        settings.oneAddress().ifPresent(address -> keys.putAll(address.settings()));
+        var directory = new ClusterDirectory(settings.data(), ways, keys);
         var processes = new NodeProcesses(settings.command(), process -> process.state() == NodeProcess.State.RUNNING);
         var http = processes.http();
         var events = new EventStream(EventStream.Limits.standard());
@@ -151,7 +172,10 @@ public final class Lab implements AutoCloseable {
         var growth = new ClusterGrowth(supervisor, processes, ways, memory);
         var front = front(settings, processes, cluster, growth, eventLog, events);
         growth.resume();
-        return new Lab(held, directory, processes, cluster, front);
+        var balancer = settings.oneAddress()
+                .map(address -> BuiltInBalancer.start(
+                        address, () -> supervisor.plan().map(ClusterPlan::nodes).orElse(List.of()), http));
+        return new Lab(held, directory, processes, cluster, front, balancer);
     }
 
     private static Front front(
@@ -229,6 +253,9 @@ public final class Lab implements AutoCloseable {
         // Nodes of a lab that was killed need a moment to notice and leave.
         for (var node : plan.nodes()) FreePorts.awaitFree(node, LEAVING);
         cluster.supervisor().start(plan.nodes(), patience);
+        if (balancer.isPresent() && !balancer.get().awaitKnown(plan.nodes(), BALANCER_READY))
+            throw new ClusterException(
+                    "the nodes do not tell the load balancer their ports", "start without it: --no-balancer");
         return plan;
     }
 
@@ -256,6 +283,7 @@ public final class Lab implements AutoCloseable {
             cluster.evidence().close();
             cluster.supervisor().stopAll();
             cluster.faults().close();
+            if (balancer.isPresent()) balancer.get().close();
             NodeFaults.restoreAll(directory.path());
         } catch (IOException | ClusterException e) {
             throw new IllegalStateException("not everything of the lab could be closed: " + e.getMessage(), e);

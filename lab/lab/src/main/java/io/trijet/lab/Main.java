@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab;
 
+import io.trijet.harness.balancer.OneAddress;
 import io.trijet.harness.bug.BugCommand;
 import io.trijet.harness.cluster.ClusterDirectory;
 import io.trijet.harness.cluster.ClusterException;
@@ -95,7 +96,8 @@ public final class Main {
         @Mixin
         SecurityOptions security = new SecurityOptions();
 
-        Lab open(ClusterPlan.Flush flush) throws ClusterException, InterruptedException {
+        Lab open(ClusterPlan.Flush flush, Optional<OneAddress> oneAddress)
+                throws ClusterException, InterruptedException {
             // The official client logs through its own copy of logback: next to the nodes' logs, and only what
             // matters.
             System.setProperty(
@@ -107,7 +109,8 @@ public final class Main {
                     entrance(),
                     NodeCommand.ofThisProcess(),
                     new Lab.Forming(flush, groups, security.wish()),
-                    new Lab.Care(!noWatchdog, !noRestart, !noFaults));
+                    new Lab.Care(!noWatchdog, !noRestart, !noFaults),
+                    oneAddress);
             return Lab.open(settings, fresh);
         }
 
@@ -155,19 +158,36 @@ public final class Main {
                         "sync: a message counts once it is forced to the disk; async: once it is written (default: sync)")
         Optional<ClusterPlan.Flush> flush = Optional.empty();
 
+        @Option(
+                names = "--no-balancer",
+                description = "mode raft: let routes name the nodes, and not one address that leads to all")
+        boolean noBalancer;
+
+        /// Kept for as long as the process runs.
+        private Optional<PortBlock> balancerPorts = Optional.empty();
+
         @Override
         public Integer call() throws ClusterException, InterruptedException {
             long began = System.nanoTime();
             var plan = plan();
             System.err.println("trijet: starting " + plan.shape().describe() + " ...");
-            var lab = place.open(plan.flush());
+            var oneAddress = oneAddress(plan);
+            var lab = place.open(plan.flush(), oneAddress);
             closeAtExit(lab);
             var leaders = start(lab, plan);
             double seconds = (System.nanoTime() - began) / 1e9;
-            System.out.print(place.overview().cluster(plan, leaders, seconds));
+            System.out.print(place.overview().cluster(plan, oneAddress, leaders, seconds));
             System.out.flush();
             new CountDownLatch(1).await();
             return 0;
+        }
+
+        /// Only where leaders are elected. A block of ports has no room for those of a load balancer.
+        private Optional<OneAddress> oneAddress(ClusterPlan plan) throws ClusterException {
+            if (noBalancer || !plan.mode().electsLeaders()) return Optional.empty();
+            if (place.firstPort.isEmpty()) return Optional.of(OneAddress.standard());
+            balancerPorts = Optional.of(PortBlock.claimOutside(place.firstPort.get()));
+            return balancerPorts.map(block -> OneAddress.startingAt(block.first()));
         }
 
         /// What was asked for; where nothing was, what lies in the directory.
@@ -226,7 +246,7 @@ public final class Main {
 
         @Override
         public Integer call() throws ClusterException, InterruptedException {
-            closeAtExit(place.open(ClusterPlan.Flush.SYNC));
+            closeAtExit(place.open(ClusterPlan.Flush.SYNC, Optional.empty()));
             System.out.print(place.overview().empty());
             System.out.flush();
             new CountDownLatch(1).await();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.lab;
 
+import io.trijet.harness.balancer.OneAddress;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.ClusterSecurity;
 import io.trijet.harness.cluster.NodePlan;
@@ -22,7 +23,7 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
             List.of("sendMessage?count=1000", "syncProgress", "stopMaster", "leaderStatus", "verifyData");
 
     /// `leaders` tells for each group who leads it; a group that nobody leads is missing.
-    String cluster(ClusterPlan plan, Map<String, String> leaders, double seconds) {
+    String cluster(ClusterPlan plan, Optional<OneAddress> oneAddress, Map<String, String> leaders, double seconds) {
         var text = new StringBuilder(String.format(
                 Locale.ROOT,
                 "%nTrijet is up after %.1f s: mode %s, flush %s, data in %s%n%n",
@@ -42,8 +43,10 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
             text.append(
                     String.format(row, node.name(), roles.get(i), node.brokerAddress(), node.namesrvAddress(), http));
         }
-        text.append("\nRocketMQ clients, version 5: endpoints   = " + plan.grpcEndpoints());
-        text.append("\nRocketMQ clients, remoting:  namesrvAddr = " + plan.namesrvAddresses());
+        text.append("\nRocketMQ clients, version 5: endpoints   = "
+                + oneAddress.map(OneAddress::grpcEndpoint).orElse(plan.grpcEndpoints()));
+        text.append("\nRocketMQ clients, remoting:  namesrvAddr = "
+                + oneAddress.map(OneAddress::namesrvAddress).orElse(plan.namesrvAddresses()));
         text.append("\nLab:                         " + url + "\n");
         if (!security.exports().isEmpty())
             text.append("\nIn each terminal, for ./trijet:\n  " + security.exports() + "\n");

@@ -4,6 +4,7 @@ package io.trijet.config;
 import io.trijet.environment.Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Optional;
 
 /// Resolves the host names in a configuration once, when it is read, because messages and their ids contain IP
 /// addresses.
@@ -23,6 +24,15 @@ final class HostNames {
                     source + ": this machine finds no IP address for the host '" + host
                             + "': write the IP address, or add the name to DNS or /etc/hosts",
                     e);
+        }
+    }
+
+    /// Empty for a name that cannot be resolved.
+    static Optional<String> ip(String host) {
+        try {
+            return Optional.of(text(InetAddress.getByName(host)));
+        } catch (UnknownHostException _) {
+            return Optional.empty();
         }
     }
 

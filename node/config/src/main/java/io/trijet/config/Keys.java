@@ -296,6 +296,7 @@ public final class Keys {
     static List<Key<?>> all() {
         return Stream.of(
                         ALL,
+                        BalancerKeys.all(),
                         ArchiveKeys.all(),
                         RegistrationKeys.all(),
                         AccessKeys.all(),
@@ -389,7 +390,7 @@ public final class Keys {
         };
     }
 
-    private static int port(String text) {
+    static int port(String text) {
         return new Address("any", Integer.parseInt(text.strip())).port();
     }
 

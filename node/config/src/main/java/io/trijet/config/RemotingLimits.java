@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.protocol.access.AddressRange;
 import java.time.Duration;
+import java.util.List;
 
 /// Limits for client connections. Each closes or slows only the connection that reaches it.
 ///
@@ -17,6 +19,7 @@ import java.time.Duration;
 /// - `totalOutboundBytes`: if more waits for all clients of a loop together, requests of clients with more
 ///   than `FAIR_BYTES` waiting are not read.
 /// - `stalled`: a client that reads nothing for so long while answers wait is closed.
+/// - `proxies`: a connection from one of these addresses must begin with the header of the PROXY protocol.
 public record RemotingLimits(
         int connections,
         int filesKept,
@@ -27,7 +30,8 @@ public record RemotingLimits(
         int pauseBytes,
         long outboundBytes,
         Duration stalled,
-        long totalOutboundBytes) {
+        long totalOutboundBytes,
+        List<AddressRange> proxies) {
     public static final RemotingLimits DEFAULT = new RemotingLimits(
             10_000,
             512,
@@ -38,7 +42,8 @@ public record RemotingLimits(
             4 << 20,
             64L << 20,
             Duration.ofSeconds(60),
-            64L << 20);
+            64L << 20,
+            List.of());
 
     /// Each client may have so much waiting, whatever the total is.
     private static final int FAIR_BYTES = 16 << 10;
@@ -60,6 +65,7 @@ public record RemotingLimits(
     }
 
     public RemotingLimits {
+        proxies = List.copyOf(proxies);
         if (connections < 1) throw new IllegalArgumentException("max-connections must be at least 1");
         if (filesKept < 0) throw new IllegalArgumentException("files-kept must not be negative");
         if (frameBytes < 1024) throw new IllegalArgumentException("frame-limit must be at least 1 KiB");

@@ -3,24 +3,14 @@ package io.trijet.config;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
-import io.trijet.protocol.Limits;
-import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.runtime.ClusterSecret;
 import io.trijet.runtime.MemberAddresses;
 import io.trijet.runtime.archive.ArchiveSettings;
 import io.trijet.runtime.tls.TlsSettings;
-import io.trijet.shard.config.AutoCreation;
 import io.trijet.shard.config.LiveSettings;
-import io.trijet.shard.config.NameServerSettings;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeConfig.Member;
-import io.trijet.shard.config.TransactionLimits;
-import io.trijet.shard.timer.DelayLimits;
-import io.trijet.storage.DivergedLimits;
-import io.trijet.storage.Retention;
-import io.trijet.storage.ScrubConfig;
-import io.trijet.storage.StorageConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,14 +101,6 @@ public record ServerConfig(
         }
     }
 
-    /// A size that must fit an int.
-    private static int size(Configuration values, Key<Long> key) {
-        long size = values.get(key);
-        if (size <= Integer.MAX_VALUE) return (int) size;
-        throw new IllegalArgumentException(
-                key.name() + " must be at most " + Integer.MAX_VALUE + " bytes, was " + size);
-    }
-
     private static SequencedMap<NodeId, Address> members(Configuration values) throws ConfigException {
         var members = values.get(Keys.MEMBERS);
         var self = values.get(Keys.NODE);
@@ -180,6 +162,12 @@ public record ServerConfig(
                     .orElse(address);
             known.add(new Member(member.getKey(), address, nameServer));
         }
+        var addresses = addresses(own, ports);
+        var ownPorts = addresses.isEmpty()
+                ? List.of(own.port())
+                : addresses.stream().map(Address::port).toList();
+        var publicAddress =
+                BalancerKeys.publicAddress(values, ownPorts, shards(values).size());
         var id = values.get(Keys.CLUSTER_ID);
         return new NodeConfig(
                 values.get(Keys.CLUSTER),
@@ -188,8 +176,8 @@ public record ServerConfig(
                 known,
                 shards(values),
                 values.get(Keys.MODE),
-                new LiveSettings(settings(values), new ChangedConfiguration(values)),
-                addresses(own, ports));
+                new LiveSettings(NodeSettings.of(values, publicAddress), new ChangedConfiguration(values)),
+                addresses);
     }
 
     private static List<Address> addresses(Address own, ClientPorts ports) {
@@ -250,7 +238,7 @@ public record ServerConfig(
         return ClientPorts.of(values, broker.port(), shards, taken, others);
     }
 
-    private static List<String> shards(Configuration values) {
+    static List<String> shards(Configuration values) {
         var named = values.get(Keys.GROUPS);
         return named.isEmpty() ? ShardsByMode.of(values.get(Keys.MODE)) : named;
     }
@@ -300,7 +288,7 @@ public record ServerConfig(
                 secret(values));
     }
 
-    private static Optional<ClusterSecret> secret(Configuration values) throws ConfigException {
+    static Optional<ClusterSecret> secret(Configuration values) throws ConfigException {
         var file = values.get(Keys.SECRET_FILE);
         if (file.isEmpty()) return Optional.empty();
         try {
@@ -310,92 +298,18 @@ public record ServerConfig(
         }
     }
 
-    private static String httpUrl(Configuration values) {
-        return (values.get(TlsKeys.HTTP) ? "https://" : "http://") + values.get(Keys.HTTP_LISTEN);
-    }
-
-    private static NodeConfig.Settings settings(Configuration values) throws ConfigException {
-        var standard = Limits.DEFAULT;
-        int message = size(values, Keys.MAX_MESSAGE);
-        var protocol = new Limits(
-                size(values, Keys.FRAME_LIMIT),
-                standard.headerBytes(),
-                standard.headerFields(),
-                message,
-                standard.propertiesBytes(),
-                standard.topicChars(),
-                standard.derivedTopicChars(),
-                standard.groupChars(),
-                standard.batchMessages());
-        var timeouts = new TimeoutSettings(
-                values.get(Keys.HEARTBEAT),
-                values.get(Keys.ELECTION_TIMEOUT_MIN),
-                values.get(Keys.ELECTION_TIMEOUT_MAX));
-        var others = NodeConfig.Settings.defaults(storage(values), values.get(Keys.FLUSH));
-        var fixed = others.with(replication(values, timeouts.replication(others.replication())))
-                .with(timeouts.detector())
-                .with(protocol)
-                .with(AccessKeys.settings(values, secret(values)))
-                .with(new NameServerSettings(values.get(RegistrationKeys.FOREIGN_BROKERS), httpUrl(values)));
-        return withChanged(fixed, values);
-    }
-
-    /// With the values of those keys that may change while the node runs.
-    static NodeConfig.Settings withChanged(NodeConfig.Settings others, Configuration values) {
-        var keep = others.retention();
-        return others.with(new Retention.Limits(
-                        values.get(Keys.RETENTION),
-                        values.get(Keys.RETENTION_SIZE),
-                        keep.earlyPercent(),
-                        keep.refusePercent()))
-                .with(
-                        LimitKeys.broker(values),
-                        new AutoCreation(
-                                values.get(Keys.AUTO_CREATE_TOPICS),
-                                values.get(Keys.AUTO_CREATE_GROUPS),
-                                values.get(Keys.TOPIC_QUEUES)))
-                .with(new TransactionLimits(
-                        values.get(Keys.TRANSACTION_TIMEOUT),
-                        values.get(Keys.TRANSACTION_CHECK_INTERVAL),
-                        values.get(Keys.TRANSACTION_CHECK_MAX)))
-                .with(new DelayLimits(
-                        values.get(Keys.MESSAGE_DELAY_LEVEL),
-                        values.get(Keys.MAX_DELAY),
-                        values.get(Keys.RETRY_DELAY),
-                        values.get(Keys.RECALL_MESSAGES)));
-    }
-
-    private static ReplicationConfig replication(Configuration values, ReplicationConfig paced) {
-        var limits = paced.limits();
-        return new ReplicationConfig(
-                paced.flush(),
-                paced.pace(),
-                paced.shipping()
-                        .copying(values.get(Keys.COPY_BYTES_PER_SECOND)
-                                / shards(values).size()),
-                new ReplicationConfig.Limits(
-                        limits.inSyncLagBytes(), limits.retainedBytes(), size(values, LimitKeys.CHECKPOINT_BYTES)),
-                paced.elections());
-    }
-
-    private static StorageConfig storage(Configuration values) {
-        return StorageConfig.withSegments(values.get(Keys.SEGMENT_SIZE))
-                .withScrub(new ScrubConfig(values.get(Keys.SCRUB_BYTES_PER_SECOND), values.get(Keys.SCRUB_EVERY)))
-                .withDiverged(new DivergedLimits(values.get(Keys.DIVERGED_BYTES), values.get(Keys.DIVERGED_COUNT)))
-                .withCache(values.get(Keys.CACHE_BYTES));
-    }
-
     private static RemotingLimits remoting(Configuration values) {
         return new RemotingLimits(
                 values.get(Keys.MAX_CONNECTIONS),
                 values.get(Keys.FILES_KEPT),
-                size(values, Keys.FRAME_LIMIT),
+                NodeSettings.size(values, Keys.FRAME_LIMIT),
                 values.get(Keys.UNFINISHED_LIMIT),
                 values.get(Keys.FRAME_DEADLINE),
                 values.get(Keys.IDLE_TIMEOUT),
-                size(values, Keys.OUTBOUND_PAUSE),
+                NodeSettings.size(values, Keys.OUTBOUND_PAUSE),
                 values.get(Keys.OUTBOUND_LIMIT),
                 values.get(Keys.STALLED_TIMEOUT),
-                values.get(Keys.OUTBOUND_TOTAL));
+                values.get(Keys.OUTBOUND_TOTAL),
+                values.get(BalancerKeys.PROXY_PROTOCOL_FROM));
     }
 }

@@ -16,6 +16,7 @@ import io.trijet.runtime.tls.TlsMode;
 import io.trijet.session.MessagingService;
 import io.trijet.shard.config.Limit;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -78,8 +79,9 @@ final class GrpcEntrance {
                 node.settings().protocol().bodyBytes(),
                 Runtime.getRuntime().maxMemory() / config.loops().count(),
                 node.settings().limits().count(Limit.MAX_CALLS_PER_CONNECTION));
-        var secured = new GrpcTls(
-                tls, List.of(host, "localhost", "127.0.0.1"), config.tls().clients() != TlsMode.ENFORCING);
+        var names = new ArrayList<>(List.of(host, "localhost", "127.0.0.1"));
+        node.publicAddress().ifPresent(one -> names.add(one.host()));
+        var secured = new GrpcTls(tls, names, config.tls().clients() != TlsMode.ENFORCING);
         var calls = new MessagingService(broker.parts(), isReady);
         var opened = new GrpcPort(loops, calls, secured, limits, new SystemClock(), meter);
         broker.parts()

@@ -34,7 +34,7 @@ record AdvertisedNode(Address address, String clusterId, String url) {
 
     /// Empty if nothing answers there, this user is denied, or it is RocketMQ or an earlier version.
     static Optional<AdvertisedNode> at(Address address) {
-        return ask(address, RequestCode.GET_BROKER_CONFIG).flatMap(answer -> {
+        return ask(address, RequestCode.GET_BROKER_CONFIG, Fields.NONE).flatMap(answer -> {
             var values = new String(answer.body().toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8)
                     .lines()
                     .map(line -> line.split("=", 2))
@@ -53,7 +53,7 @@ record AdvertisedNode(Address address, String clusterId, String url) {
     /// The client addresses of the cluster's nodes: those of the broker name with the most replicas, which is on every
     /// node.
     List<Address> members() {
-        return ask(address, RequestCode.GET_BROKER_CLUSTER_INFO).stream()
+        return ask(address, RequestCode.GET_BROKER_CLUSTER_INFO, Fields.of("trijetNodes", "true")).stream()
                 .flatMap(answer -> ClusterInfo.fromJson(Json.read(answer.body())).ownBrokers().stream()
                         .max(Comparator.comparingInt(
                                 broker -> broker.addresses().size()))
@@ -63,9 +63,9 @@ record AdvertisedNode(Address address, String clusterId, String url) {
                 .toList();
     }
 
-    private static Optional<Frame> ask(Address address, int code) {
+    private static Optional<Frame> ask(Address address, int code, Fields fields) {
         try (var client = RemotingClient.connect(address, TIMEOUT, OwnCredentials.identity())) {
-            return Optional.of(client.ask(code, Fields.NONE)).filter(answer -> answer.code() == ResponseCode.SUCCESS);
+            return Optional.of(client.ask(code, fields)).filter(answer -> answer.code() == ResponseCode.SUCCESS);
         } catch (IOException _) {
             return Optional.empty();
         }

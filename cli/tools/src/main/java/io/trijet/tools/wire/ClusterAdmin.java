@@ -15,6 +15,7 @@ import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.JsonBody;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NameList;
+import io.trijet.protocol.body.RequestModeSetting;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicConfigs;
 import io.trijet.protocol.body.TopicRoute;
@@ -254,6 +255,11 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
     public void createGroup(GroupConfig group) throws Failure {
         tellAll(RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Fields.NONE, group.encode());
+    }
+
+    /// Whether a group of the remoting protocol pulls or pops a topic.
+    public void setRequestMode(RequestModeSetting setting) throws Failure {
+        tellAll(RequestCode.SET_MESSAGE_REQUEST_MODE, Fields.NONE, setting.encode());
     }
 
     public void deleteGroup(String group, boolean cleanOffsets) throws Failure {

@@ -52,7 +52,7 @@ public final class RelayedRequests implements Feature {
         this.pushes = pushes;
         this.router = router;
         clock = context.clock();
-        storeHost = WireHost.of(context.clientAddress());
+        storeHost = WireHost.of(context.storeHost());
     }
 
     @Override

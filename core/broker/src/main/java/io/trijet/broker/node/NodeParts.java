@@ -20,6 +20,7 @@ import io.trijet.shard.request.PendingRoom;
 import io.trijet.shard.request.RequestFrames;
 import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.route.ClientAddresses;
+import io.trijet.shard.route.ClientMoves;
 import io.trijet.shard.route.GrpcAddresses;
 import io.trijet.shard.route.KnownLeaders;
 import io.trijet.shard.route.RequestRouter;
@@ -52,6 +53,7 @@ public record NodeParts(
         var access = new AccessControl(config.settings().access(), config.cluster(), catalog, level, environment);
         var quotas = new Quotas(config::shards, environment, first);
         quotas.follow(catalog);
+        var moves = new ClientMoves(config, leads, () -> detector.yields(config.self()), environment);
         return new NodeParts(
                 config,
                 environment,
@@ -63,9 +65,11 @@ public record NodeParts(
                                 new ShardSelector(config, leads, addresses),
                                 access,
                                 quotas,
+                                moves,
                                 new RequestFrames(environment),
                                 first),
                         quotas,
+                        moves,
                         new Forwarder(config, environment),
                         new PendingRoom("parked", limits.count(Limit.MAX_PARKED), limits.get(Limit.MAX_PARKED_BYTES))),
                 new NodeRoutes(

@@ -14,16 +14,19 @@ import io.trijet.shard.route.KnownLeaders;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /// Builds topic routes from this node's view of the cluster: a shard's leader is id 0, the others their number
 /// + 1, and a node that is DOWN is left out, unless another member says that it leads. Broker names and queue
-/// counts are those of the topic: they never change with who is alive.
+/// counts are those of the topic: they never change with who is alive. With a public address that
+/// is the only one, also while there is no leader: any node takes a request, and lets it wait for one.
 ///
 /// Owned by the first shard's lane.
 final class BrokerRoutes {
@@ -39,16 +42,17 @@ final class BrokerRoutes {
         this.foreign = foreign;
     }
 
-    List<BrokerAddresses> brokers() {
-        return brokers(config.shards());
+    /// `ofNodes`: with the addresses of the nodes, also if there is a public one.
+    List<BrokerAddresses> brokers(boolean ofNodes) {
+        return brokers(config.shards(), ofNodes ? this::nodeAddresses : this::addresses);
     }
 
-    private List<BrokerAddresses> brokers(Collection<String> names) {
+    private List<BrokerAddresses> brokers(Collection<String> names, IntFunction<SortedMap<Long, String>> addresses) {
         var brokers = new ArrayList<BrokerAddresses>();
         for (var name : names) {
             int number = config.shardNumber(name);
             if (!config.added().isComing(number))
-                brokers.add(new BrokerAddresses(config.cluster(), name, addresses(number)));
+                brokers.add(new BrokerAddresses(config.cluster(), name, addresses.apply(number)));
         }
         return brokers;
     }
@@ -70,7 +74,7 @@ final class BrokerRoutes {
         queues.replaceAll(counts -> closed.contains(counts.brokerName()) || readable.contains(counts.brokerName())
                 ? counts.without(Permission.WRITE)
                 : counts);
-        var brokers = new ArrayList<>(brokers(onEach.keySet()));
+        var brokers = new ArrayList<>(brokers(onEach.keySet(), this::addresses));
         brokers.addAll(foreign.addresses(elsewhere));
         return new TopicRoute(brokers, queues, order.filter(conf -> OrderedQueues.fits(conf, queues)));
     }
@@ -81,7 +85,7 @@ final class BrokerRoutes {
         for (var counts : elsewhere)
             queues.add(closed.contains(counts.brokerName()) ? counts.without(Permission.WRITE) : counts);
         var brokers = new ArrayList<>(
-                brokers(own.stream().map(QueueCounts::brokerName).toList()));
+                brokers(own.stream().map(QueueCounts::brokerName).toList(), this::addresses));
         brokers.addAll(foreign.addresses(elsewhere));
         var ordered = order.filter(conf -> OrderedQueues.fits(conf, queues))
                 .or(() -> OrderedQueues.whileLeaderless(queues, brokers));
@@ -91,6 +95,7 @@ final class BrokerRoutes {
     /// When all that can be known of every shard's leader is known. Empty: now.
     OptionalLong settledNanos(long holdNanos) {
         var settled = OptionalLong.empty();
+        if (config.publicAddress().isPresent()) return settled;
         for (int number = 0; number < config.shards().size(); number++) {
             var end = leaders.settledNanos(number, holdNanos);
             if (end.isEmpty() || config.added().isComing(number)) continue;
@@ -100,6 +105,13 @@ final class BrokerRoutes {
     }
 
     private SortedMap<Long, String> addresses(int number) {
+        var one = config.publicAddress();
+        return one.isEmpty()
+                ? nodeAddresses(number)
+                : new TreeMap<>(Map.of(0L, one.get().of(number).toString()));
+    }
+
+    private SortedMap<Long, String> nodeAddresses(int number) {
         var leader = leaders.of(number);
         var addresses = new TreeMap<Long, String>();
         for (var member : config.members()) {

@@ -88,7 +88,7 @@ public final class NameServer implements Feature {
                 (request, exchange) -> held.whenSettled(exchange, () -> route(request, exchange)));
         handlers.on(
                 CatalogRequest.DescribeCluster.class,
-                (_, exchange) -> held.whenSettled(exchange, () -> cluster(exchange)));
+                (request, exchange) -> held.whenSettled(exchange, () -> cluster(request, exchange)));
         handlers.on(
                 CatalogRequest.AllTopicNames.class,
                 (_, exchange) -> exchange.answer(names(topics.all(), foreign.topics(Optional.empty()))));
@@ -147,9 +147,9 @@ public final class NameServer implements Feature {
         return topics;
     }
 
-    private void cluster(Exchange exchange) {
+    private void cluster(CatalogRequest.DescribeCluster request, Exchange exchange) {
         if (isIncomplete(exchange)) return;
-        var brokers = new ArrayList<>(routes.brokers());
+        var brokers = new ArrayList<>(routes.brokers(request.ofNodes()));
         brokers.addAll(foreign.addresses());
         exchange.answer(Response.ok(new ClusterInfo(brokers, foreign.names()).encode()));
     }

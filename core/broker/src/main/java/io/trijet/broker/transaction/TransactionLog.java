@@ -45,7 +45,7 @@ final class TransactionLog {
         writer = parts.writer();
         clock = context.clock();
         meter = context.meter();
-        host = WireHost.of(context.clientAddress());
+        host = WireHost.of(context.storeHost());
     }
 
     /// A term began: what the log has by now may decide half messages, too.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.route;
 
-import io.trijet.environment.Address;
 import io.trijet.grpc.wire.Broker;
 import io.trijet.grpc.wire.Code;
 import io.trijet.grpc.wire.Endpoints;
@@ -24,18 +23,18 @@ import io.trijet.session.call.Call;
 import io.trijet.session.call.SessionLane;
 import io.trijet.session.call.Statuses;
 import io.trijet.session.message.TopicTypes;
+import io.trijet.shard.route.GrpcAddresses;
 import io.trijet.shard.topic.KeyPlacement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /// Topic routes for clients that reach every queue at every node. Owned by the session lane.
 ///
 /// All queues have the same addresses, those of all nodes: so a client whose node dies goes on at another one, and
-/// never needs to know who leads.
+/// never needs to know who leads. Behind a load balancer they have the address that the client was given.
 public final class Routes {
     private static final long FRESH_NANOS = 2_000_000_000L;
     private static final int MAX_KEPT = 10_000;
@@ -56,16 +55,10 @@ public final class Routes {
     private final BrokerRequests broker;
     private final TopicTypes types;
     private final Limits limits;
-    private final Supplier<List<Address>> addresses;
+    private final GrpcAddresses addresses;
     private final Map<String, Known> known = new HashMap<>();
 
-    /// `addresses` are those of all nodes for gRPC clients, this one's first.
-    public Routes(
-            SessionLane lane,
-            BrokerRequests broker,
-            TopicTypes types,
-            Limits limits,
-            Supplier<List<Address>> addresses) {
+    public Routes(SessionLane lane, BrokerRequests broker, TopicTypes types, Limits limits, GrpcAddresses addresses) {
         this.lane = lane;
         this.broker = broker;
         this.types = types;
@@ -82,7 +75,7 @@ public final class Routes {
         else
             ask(topic, call, found -> {
                 var response = QueryRouteResponse.newBuilder().setStatus(found.status);
-                var endpoints = RouteEndpoints.of(addresses.get(), request.getEndpoints(), call.caller());
+                var endpoints = endpoints(request.getEndpoints(), call);
                 for (var counts : found.queues) addQueues(response, topic, counts, endpoints);
                 call.answer(response.build());
             });
@@ -92,7 +85,7 @@ public final class Routes {
     public void assign(QueryAssignmentRequest request, Call call) {
         queuesOf(request.getTopic().getName(), call, found -> {
             var response = QueryAssignmentResponse.newBuilder().setStatus(found.status);
-            var endpoints = RouteEndpoints.of(addresses.get(), request.getEndpoints(), call.caller());
+            var endpoints = endpoints(request.getEndpoints(), call);
             for (var counts : found.queues) {
                 if (!io.trijet.protocol.Permission.isReadable(counts.permission())) continue;
                 response.addAssignmentsBuilder()
@@ -104,6 +97,11 @@ public final class Routes {
             }
             call.answer(response.build());
         });
+    }
+
+    private Endpoints endpoints(Endpoints configured, Call call) {
+        boolean isBalanced = addresses.isBalanced() && configured.getAddressesCount() > 0;
+        return isBalanced ? configured : RouteEndpoints.of(addresses.all(), configured, call.caller());
     }
 
     /// As they were a moment ago.

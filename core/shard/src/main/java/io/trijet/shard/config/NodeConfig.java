@@ -243,6 +243,11 @@ public record NodeConfig(
         return addresses.get(shardNumber < addresses.size() ? shardNumber : 0);
     }
 
+    /// Empty if clients connect to the nodes themselves.
+    public Optional<PublicAddress> publicAddress() {
+        return settings().nameServer().publicAddress();
+    }
+
     /// What has become of the shards that the cluster got since it was formed.
     public AddedShards added() {
         return new AddedShards(shards(), nodes);

@@ -162,20 +162,20 @@ public final class Forwarder {
         });
     }
 
-    /// Runs on the lane once clients use the leaders on other nodes: `leadsNothing`, and no request had to be
+    /// Runs on the lane once clients use the leaders on other nodes: `isUnused`, and no request had to be
     /// forwarded for a second. At `endNanos` at the latest. Any thread.
-    public void whenQuiet(BooleanSupplier leadsNothing, long endNanos, Runnable then) {
+    public void whenQuiet(BooleanSupplier isUnused, long endNanos, Runnable then) {
         lane.post(() -> {
             busyNanos = clock.nanos();
-            awaitQuiet(leadsNothing, endNanos, then);
+            awaitQuiet(isUnused, endNanos, then);
         });
     }
 
-    private void awaitQuiet(BooleanSupplier leadsNothing, long endNanos, Runnable then) {
+    private void awaitQuiet(BooleanSupplier isUnused, long endNanos, Runnable then) {
         long now = clock.nanos();
-        if (!leadsNothing.getAsBoolean()) busyNanos = now;
+        if (!isUnused.getAsBoolean()) busyNanos = now;
         if (now - busyNanos >= QUIET_NANOS || now - endNanos >= 0) then.run();
-        else lane.at(now + LOOK_NANOS, () -> awaitQuiet(leadsNothing, endNanos, then));
+        else lane.at(now + LOOK_NANOS, () -> awaitQuiet(isUnused, endNanos, then));
     }
 
     private Lane.Timer giveUpAt(long nanos, long id) {

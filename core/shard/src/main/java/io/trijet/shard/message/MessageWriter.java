@@ -33,7 +33,7 @@ public final class MessageWriter {
         this.appender = appender;
         this.room = room;
         this.nextOffsets = nextOffsets;
-        this.storeHost = WireHost.of(context.clientAddress());
+        this.storeHost = WireHost.of(context.storeHost());
         this.shardBase = (long) context.number() << MessageId.POSITION_BITS;
         this.maxPayloadBytes = context.config().settings().storage().maxPayloadBytes();
     }

@@ -32,9 +32,10 @@ public final class ClientAddresses {
     }
 
     /// Every shard of every member has an address of its own, so that each request tells by where it comes
-    /// which shard it concerns. A member that is away sends nobody anywhere.
+    /// which shard it concerns. A member that is away sends nobody anywhere. Behind a load balancer a request
+    /// may come to any node, so what that node leads tells nothing.
     public boolean isEveryShardReached() {
-        return sharing.isEmpty();
+        return sharing.isEmpty() || config.publicAddress().isPresent();
     }
 
     public void connected(NodeId member) {

@@ -34,8 +34,17 @@ public final class GrpcAddresses {
         reported.put(member, address);
     }
 
-    /// This node's address, then those of the other members that the cluster has now.
+    /// Clients come through a load balancer, whose port for them no node knows.
+    public boolean isBalanced() {
+        return config.publicAddress().isPresent();
+    }
+
+    /// This node's address, then those of the other members that the cluster has now; or the public host alone.
     public List<Address> all() {
+        var one = config.publicAddress();
+        if (one.isPresent())
+            return own().map(address -> new Address(one.get().host(), address.port())).stream()
+                    .toList();
         var others = config.members().stream().map(NodeConfig.Member::node).filter(node -> !node.equals(config.self()));
         return Stream.concat(Stream.of(config.self()), others)
                 .map(reported::get)

@@ -41,6 +41,7 @@ public final class RequestRouter {
     private final AccessControl access;
     private final RequestFrames frames;
     private final Quotas quotas;
+    private final ClientMoves moves;
     private final Lane lane;
     private final RequestGuard guard;
     private final HalfMessageGate halfMessages = new HalfMessageGate();
@@ -52,12 +53,14 @@ public final class RequestRouter {
             ShardSelector addressing,
             AccessControl access,
             Quotas quotas,
+            ClientMoves moves,
             RequestFrames frames,
             Lane lane) {
         this.addressing = addressing;
         this.config = config;
         this.access = access;
         this.quotas = quotas;
+        this.moves = moves;
         this.frames = frames;
         this.lane = lane;
         guard = RequestGuard.outsideShards(lane);
@@ -98,6 +101,7 @@ public final class RequestRouter {
     }
 
     private void admit(Frame frame, Connection connection, int address) {
+        if (moves.sendsAway(frame, connection, address)) return;
         access.admit(frame, connection)
                 .ifPresent(request -> ReservedKeyValues.rejection(request.content())
                         .ifPresentOrElse(request::answer, () -> route(request, address)));
@@ -115,8 +119,10 @@ public final class RequestRouter {
             }
             case NODE -> {
                 if (request.submission() == null
-                        && request.content() instanceof ConsumerRequest.SendHeartbeat(var heartbeat))
+                        && request.content() instanceof ConsumerRequest.SendHeartbeat(var heartbeat)) {
                     quotas.heartbeat(heartbeat.clientId(), request.connection());
+                    moves.heard(heartbeat, request.connection());
+                }
                 ask(ShardSelector.FIRST, request);
             }
             case CATALOG, CATALOG_AND_BROKER -> askCatalog(request, address);

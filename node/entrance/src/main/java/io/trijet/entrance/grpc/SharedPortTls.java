@@ -4,9 +4,8 @@ package io.trijet.entrance.grpc;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.trijet.environment.Address;
+import io.trijet.entrance.remoting.ProxyHeader;
 import io.trijet.session.call.ClientConnection;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -83,8 +82,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
 
     /// What was read goes to the handlers that take over.
     private void makeWay(ChannelHandlerContext ctx, boolean isTls) {
-        var socket = (InetSocketAddress) ctx.channel().remoteAddress();
-        var remote = new Address(socket.getAddress().getHostAddress(), socket.getPort());
+        var remote = ProxyHeader.clientOf(ctx.channel());
         ctx.pipeline()
                 .addLast(GrpcConnection.of(loop, new ClientConnection(remote, isTls)))
                 .remove(this);

@@ -161,6 +161,7 @@ public final class ControlApi implements AutoCloseable {
         get(routing, "/v1/access", this::access);
         get(routing, "/v1/log/checksum", this::checksum);
         get(routing, "/v1/log/unserved", this::unserved);
+        new BalancerRoutes(queries, facts).routes(routing);
         new ControlChanges(queries, access, firstShard()).routes(routing);
         var voters = new VoterRoutes(queries, access, () -> facts.get().config());
         voters.routes(routing);
@@ -235,6 +236,7 @@ public final class ControlApi implements AutoCloseable {
                         "/console",
                         "/health/live",
                         "/health/ready",
+                        "/health/clients",
                         "/metrics",
                         "/v1/node",
                         "/v1/config",

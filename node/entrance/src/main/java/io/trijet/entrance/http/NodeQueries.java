@@ -80,12 +80,12 @@ public final class NodeQueries implements HttpAccess.Users {
         return node.get().map(known -> ask(QUICK, known::look).orElseGet(known::view));
     }
 
-    /// How the node is. Does not use a lane, because it must answer if one hangs.
     /// As `/health/ready` reports it.
     public boolean isReady() {
         return health().isReady();
     }
 
+    /// Does not use a lane, because it must answer if one hangs.
     Health health() {
         var known = node.get();
         var ofNode = known.map(BrokerNode::warnings).orElse(List.of());
@@ -93,6 +93,12 @@ public final class NodeQueries implements HttpAccess.Users {
                 unready(),
                 known.map(BrokerNode::view),
                 Stream.concat(warnings.get().stream(), ofNode.stream()).toList());
+    }
+
+    /// Why this node takes no request of a client now; empty if it does. A broker name without a leader is no reason:
+    /// the others work.
+    Optional<String> refusesClients() {
+        return loops.trouble().or(() -> Readiness.refusal(node.get().map(BrokerNode::view), portTrouble.get()));
     }
 
     private List<String> unready() {

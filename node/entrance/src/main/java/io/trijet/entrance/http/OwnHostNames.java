@@ -23,6 +23,7 @@ final class OwnHostNames {
         names.add(config.listening().http().host());
         var member = config.memberAddresses().members().get(config.node().self());
         if (member != null) names.add(member.host());
+        config.node().publicAddress().ifPresent(one -> names.add(one.host()));
         names.add(read(KERNEL_NAME).strip());
         names.removeIf(String::isBlank);
         return withDomains(names, read(RESOLVER));

@@ -41,6 +41,15 @@ final class Readiness {
         return reasons;
     }
 
+    /// The first of the reasons that concern all shards.
+    static Optional<String> refusal(Optional<NodeView> view, Optional<String> trouble) {
+        boolean isOpen = view.filter(known -> known.serving()
+                        && !known.drained()
+                        && known.shutBecause().isEmpty())
+                .isPresent();
+        return isOpen ? trouble : reasons(view, Set.of(), trouble).stream().findFirst();
+    }
+
     private static Optional<String> reason(ReplicationView shard, Set<String> leaderless) {
         boolean isLost = leaderless.contains(shard.shard()) || !shard.hasCaughtUp();
         if (shard.leader().isEmpty() && isLost) return Optional.of(shard.shard() + " has no leader: " + remedy(shard));

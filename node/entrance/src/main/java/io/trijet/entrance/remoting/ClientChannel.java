@@ -234,6 +234,10 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
             refuse(
                     ServerMetric.CLIENT_TLS_REFUSED,
                     "the client speaks TLS, this port does not: start it without tls.enable, or set tls-certificate here");
+        } else if (first && (start.equals("PROX") || start.equals("\r\n\r\n"))) {
+            refuse(
+                    ServerMetric.CLIENT_FRAMES_MALFORMED,
+                    "it speaks the PROXY protocol, but proxy-protocol-from does not list its address");
         } else if (first && (start.equals("GET ") || start.equals("POST") || start.equals("HEAD"))) {
             refuse(ServerMetric.CLIENT_FRAMES_MALFORMED, "the client speaks HTTP, this port speaks RocketMQ remoting");
         } else {

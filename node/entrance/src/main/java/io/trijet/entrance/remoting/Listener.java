@@ -122,9 +122,38 @@ public final class Listener implements AutoCloseable {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        if (admits(channel)) setUp.accept(channel);
+                        if (!admits(channel)) return;
+                        if (isProxy(channel)) awaitHeader(channel, setUp);
+                        else setUp.accept(channel);
                     }
                 });
+    }
+
+    private boolean isProxy(Channel channel) {
+        var host = ProxyHeader.clientOf(channel).host();
+        return limits.proxies().stream().anyMatch(range -> range.contains(host));
+    }
+
+    /// Clients may have been shut out meanwhile.
+    private void awaitHeader(Channel channel, Consumer<Channel> setUp) {
+        ProxyHeader.expect(
+                channel,
+                limits.frameDeadline(),
+                () -> {
+                    if (!isShutOut(channel)) setUp.accept(channel);
+                },
+                why -> {
+                    counts.meter().add(ServerMetric.CLIENT_PROXY_HEADERS_REFUSED, 1);
+                    counts.refusals().refused("client connection closed", channel.remoteAddress(), why);
+                });
+    }
+
+    /// True if clients are refused now: then the connection is closed.
+    private boolean isShutOut(Channel channel) {
+        if (!isShut && !isCutOff) return false;
+        counts.meter().add(ServerMetric.CLIENTS_SHUT_OUT, 1);
+        var _ = channel.close();
+        return true;
     }
 
     /// Closes the ports and every connection, so that clients are refused at once and go elsewhere. Any
@@ -169,11 +198,7 @@ public final class Listener implements AutoCloseable {
         counts.meter().set(ServerMetric.CLIENT_CONNECTIONS, count);
         channel.closeFuture()
                 .addListener(_ -> counts.meter().set(ServerMetric.CLIENT_CONNECTIONS, open.decrementAndGet()));
-        if (isShut || isCutOff) {
-            counts.meter().add(ServerMetric.CLIENTS_SHUT_OUT, 1);
-            var _ = channel.close();
-            return false;
-        }
+        if (isShutOut(channel)) return false;
         long most = limits.connectionsWith(openFiles.getAsLong());
         if (count > most) {
             counts.meter().add(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);

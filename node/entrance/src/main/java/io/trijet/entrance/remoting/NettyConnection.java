@@ -9,7 +9,6 @@ import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 import io.trijet.runtime.SocketWriter;
 import java.lang.foreign.MemorySegment;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,9 +34,7 @@ final class NettyConnection implements Connection {
     NettyConnection(Channel channel, SocketWriter outbox) {
         this.channel = channel;
         this.outbox = outbox;
-        this.remote = channel.remoteAddress() instanceof InetSocketAddress socket
-                ? new Address(socket.getAddress().getHostAddress(), socket.getPort())
-                : new Address("unknown", 0);
+        this.remote = ProxyHeader.clientOf(channel);
     }
 
     @Override

@@ -51,7 +51,8 @@ final class TransportRig implements Clock, AutoCloseable {
                 MIB,
                 OUTBOUND_BYTES,
                 Duration.ofSeconds(60),
-                OUTBOUND_BYTES);
+                OUTBOUND_BYTES,
+                List.of());
         var nodeTls = NodeTls.open(TlsSettings.OFF, meter);
         closers.add(nodeTls::close);
         tls = new GrpcTls(nodeTls, List.of("localhost"), mayBePlain);

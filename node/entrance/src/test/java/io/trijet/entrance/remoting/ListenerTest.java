@@ -77,7 +77,8 @@ class ListenerTest {
                 64 * 1024,
                 1 << 20,
                 Duration.ofSeconds(3),
-                64 * 1024);
+                64 * 1024,
+                List.of());
     }
 
     @BeforeEach
@@ -560,7 +561,8 @@ class ListenerTest {
                 64 * 1024,
                 1 << 20,
                 Duration.ofSeconds(3),
-                1 << 20);
+                1 << 20,
+                List.of());
         FrameHandler talkative = (_, connection) -> connection.push(MemorySegment.ofArray(new byte[64 * 1024]));
         try (var other =
                 new Listener(loops, limits, () -> openFiles, PortTls.OFF, talkative, new SystemClock(), meter)) {

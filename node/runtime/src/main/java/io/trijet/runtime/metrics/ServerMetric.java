@@ -11,6 +11,8 @@ public enum ServerMetric implements Metric {
     CLIENT_BYTES_RECEIVED(Unit.BYTES, "Bytes received from clients."),
     CLIENT_FRAMES_MALFORMED(Unit.COUNT, "Client connections closed because of bytes that are not a frame."),
     CLIENT_FRAMES_REFUSED(Unit.COUNT, "Frames refused because they were too large or had an invalid header."),
+    CLIENT_PROXY_HEADERS_REFUSED(
+            Unit.COUNT, "Connections from proxy-protocol-from closed because they had no PROXY header."),
     CLIENT_TLS_REFUSED(Unit.COUNT, "Client connections closed because they began with a TLS greeting."),
     CLIENT_TLS_FAILED(Unit.COUNT, "Client connections closed because the two ends did not agree on TLS."),
     CLIENT_PLAIN_ACCEPTED(Unit.COUNT, "Client connections in plain text, on a node that also speaks TLS."),

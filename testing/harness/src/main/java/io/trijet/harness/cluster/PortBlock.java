@@ -24,10 +24,17 @@ public record PortBlock(int first, ServerSocket socket) implements AutoCloseable
 
     /// One of which no port is in use.
     public static PortBlock claim() throws ClusterException {
+        return claimOutside(0);
+    }
+
+    /// The same, and none of the `SIZE` ports from `taken` on, which nobody may listen on yet.
+    public static PortBlock claimOutside(int taken) throws ClusterException {
         var random = new Random();
         for (int i = 1; ; i++) {
             try {
-                return claim(FIRST + SIZE * random.nextInt(COUNT));
+                int first = FIRST + SIZE * random.nextInt(COUNT);
+                if (Math.abs(first - taken) < SIZE) throw new IOException("they are taken");
+                return claim(first);
             } catch (IOException e) {
                 if (i == TRIES)
                     throw new ClusterException(

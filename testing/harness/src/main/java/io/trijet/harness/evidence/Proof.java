@@ -29,6 +29,15 @@ public record Proof(
         return of(replicas, topic, acknowledged, areIdentical(plan, http));
     }
 
+    /// Of this topic and another one in the same logs.
+    public Proof and(Proof other) {
+        return new Proof(
+                lost + other.lost,
+                duplicated + other.duplicated,
+                outOfOrder + other.outOfOrder,
+                Boolean.FALSE.equals(replicasIdentical) ? replicasIdentical : other.replicasIdentical);
+    }
+
     /// Of replicas whose logs nobody compares, as those of another product.
     public static Proof of(ReadBack.Replica replica, String topic, List<Acknowledged> acknowledged)
             throws IOException, InterruptedException {

@@ -9,6 +9,7 @@ import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.cluster.SecurityOptions;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.cluster.TemporaryPlace;
+import io.trijet.harness.machine.Prerequisite;
 import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.tools.cli.Output;
@@ -17,7 +18,9 @@ import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -33,7 +36,7 @@ import picocli.CommandLine.Option;
             "Strikes the busiest leader of a raft cluster of its own, again and again, while the unmodified official",
             "client sends and consumes with its default settings; measures the outage and reads everything back.",
             "A trial ends when the consumer is back at the struck queues: without --restart that takes the client's",
-            "next route poll, up to 30 s.",
+            "next route poll, up to 30 s, unless there is --one-address.",
             "Progress on standard error. Exit code 0: nothing acknowledged was lost, reordered, different between",
             "replicas or skipped by the consumer, and one leader per term; 1: not, no trial counted, or one could not",
             "be finished."
@@ -49,7 +52,10 @@ public final class FailoverCommand implements Callable<Integer> {
             names = "--fault",
             required = true,
             paramLabel = "FAULT",
-            description = "kill (kill -9), pause (SIGSTOP), or rolling (all nodes restarted one by one)")
+            description = {
+                "kill (kill -9), pause (SIGSTOP), rolling (all nodes restarted one by one), late (it answers the",
+                "other nodes 100 ms late), or late-fsync (its fsync takes 100 ms more; needs root and strace)"
+            })
     private FailoverFault fault = FailoverFault.KILL;
 
     @Option(names = "--trials", paramLabel = "N", description = "default: ${DEFAULT-VALUE}")
@@ -101,6 +107,23 @@ public final class FailoverCommand implements Callable<Integer> {
             description = "how long to send on after the fault, at least (default: ${DEFAULT-VALUE})")
     private long observeSeconds = 8;
 
+    @Option(
+            names = "--one-address",
+            paramLabel = "BALANCER",
+            description = "clients come through a load balancer: builtin, haproxy, or none (default)")
+    private Entrance.Kind balancer = Entrance.Kind.NONE;
+
+    @Option(
+            names = "--all-clients",
+            description = "also measure an ordered producer, push, ordered and POP consumers, and clients of version 5")
+    private boolean allClients;
+
+    @Option(
+            names = "--clients-pause",
+            paramLabel = "MILLIS",
+            description = "--all-clients: pause of their producers after each message (default: ${DEFAULT-VALUE})")
+    private long clientsPauseMillis = 20;
+
     @Mixin
     private TemporaryPlace place = new TemporaryPlace();
 
@@ -116,11 +139,17 @@ public final class FailoverCommand implements Callable<Integer> {
         output.tell("starting a cluster of " + shape.describe() + " ...");
         var below = place.path();
         List<TrialResult> results;
-        try (var files = security.open(below)) {
+        try (var files = security.open(below);
+                var entrance = new Entrance(balancer)) {
             var directory = TemporaryCluster.place(below, "trijet-failover-");
+            var keys = new HashMap<>(files.security().settings());
+            keys.putAll(entrance.settings());
             var setup =
-                    new Trial.Setup(shape, directory, files.security().settings(), false, NodeCommand.ofThisProcess());
-            results = Trial.run(setup, output::tell, trial -> trials(new FailoverTrial(trial, settings)));
+                    new Trial.Setup(shape, directory, keys, fault == FailoverFault.LATE, NodeCommand.ofThisProcess());
+            results = Trial.run(
+                    setup,
+                    output::tell,
+                    trial -> trials(new FailoverTrial(trial, settings, entrance.open(trial.cluster()))));
         }
         var report = Report.of(output.typed(), shape.describe(), client(), results);
         output.print(report, report::toText);
@@ -156,9 +185,11 @@ public final class FailoverCommand implements Callable<Integer> {
         if (trials < 1 || trials > MOST_TRIALS)
             throw new IllegalArgumentException("--trials is 1 to " + MOST_TRIALS + ", not " + trials);
         if (threads < 1 || threads > 128) throw new IllegalArgumentException("--threads is 1 to 128, not " + threads);
-        if (sendPauseMillis < 0 || pauseSeconds < 1 || observeSeconds < 1)
+        if (fault == FailoverFault.LATE_FSYNC && !Prerequisite.STRACE.isMet())
+            throw new IllegalArgumentException("--fault late-fsync needs " + Prerequisite.STRACE.text());
+        if (sendPauseMillis < 0 || clientsPauseMillis < 0 || pauseSeconds < 1 || observeSeconds < 1)
             throw new IllegalArgumentException(
-                    "--send-pause is at least 0, --pause-seconds and --observe-seconds at least 1");
+                    "--send-pause and --clients-pause are at least 0, --pause-seconds and --observe-seconds at least 1");
         if (restart && fault != FailoverFault.KILL)
             throw new IllegalArgumentException("--restart belongs to --fault kill");
         if (watchdog && fault != FailoverFault.PAUSE)
@@ -170,7 +201,8 @@ public final class FailoverCommand implements Callable<Integer> {
                 Duration.ofSeconds(observeSeconds),
                 Duration.ofSeconds(pauseSeconds),
                 restart,
-                watchdog);
+                watchdog,
+                allClients ? Optional.of(Duration.ofMillis(clientsPauseMillis)) : Optional.empty());
     }
 
     private static String line(TrialResult result) {
@@ -178,11 +210,16 @@ public final class FailoverCommand implements Callable<Integer> {
         var why = result.failedSends() == 0 ? "" : " (" + result.firstError() + ")";
         return "trial " + result.trial() + ": gap " + result.longestGapMillis() + " ms, failed sends "
                 + result.failedSends() + why + ", groups " + result.groups() + ", phases " + result.phases() + ", lost "
-                + result.proof().lost() + ", " + result.consumer();
+                + result.proof().lost() + ", " + result.consumer()
+                + (result.allClients().longestGapMillis().isEmpty() ? "" : ", " + result.allClients())
+                + (result.latencies() == null ? "" : ", " + result.latencies());
     }
 
     private String client() {
         return "official client, " + threads + " threads, pause " + sendPauseMillis + " ms, route polls "
-                + pollNameServer.map(millis -> "every " + millis + " ms").orElse("as by default");
+                + pollNameServer.map(millis -> "every " + millis + " ms").orElse("as by default")
+                + (balancer == Entrance.Kind.NONE
+                        ? ""
+                        : ", one address (" + balancer.name().toLowerCase(Locale.ROOT) + ")");
     }
 }

@@ -14,6 +14,7 @@ import io.trijet.harness.trial.Fault;
 import io.trijet.harness.trial.Trial;
 import io.trijet.harness.workload.ConsumingApplication;
 import io.trijet.harness.workload.ConsumingApplication.Subscription;
+import io.trijet.harness.workload.EveryKindOfClient;
 import io.trijet.harness.workload.LeaderProbes;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.tools.exit.Failure;
@@ -23,6 +24,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.rocketmq.client.consumer.MessageSelector;
 
 /// One fault from beginning to end: a cluster at rest, an application that sends, the fault, what it cost,
@@ -46,19 +48,23 @@ final class FailoverTrial {
     private final Trial trial;
     private final TemporaryCluster cluster;
     private final Settings settings;
+    private final EveryKindOfClient.Cluster entrance;
 
     /// Settings of a trial. `observe`: how long to go on after the fault, at least.
     /// `pause`: how long a paused node stays so. `restart`: the dead node is started again at once,
-    /// not only after the trial. `watchdog`: a hung one is killed and restarted.
+    /// not only after the trial. `watchdog`: a hung one is killed and restarted. `clientsPause`: every kind of
+    /// client works besides, and producers rest for so long.
     record Settings(
             FailoverFault fault,
             SendingApplication.Pace traffic,
             Duration observe,
             Duration pause,
             boolean restart,
-            boolean watchdog) {}
+            boolean watchdog,
+            Optional<Duration> clientsPause) {}
 
-    FailoverTrial(Trial trial, Settings settings) {
+    FailoverTrial(Trial trial, Settings settings, EveryKindOfClient.Cluster entrance) {
+        this.entrance = entrance;
         this.trial = trial;
         this.cluster = trial.cluster();
         this.settings = settings;
@@ -70,7 +76,7 @@ final class FailoverTrial {
         var topic = "failover-" + number;
         trial.createTopic(topic, QUEUES);
         trial.createTopic(PROBE_TOPIC, 1);
-        var nameServers = cluster.plan().namesrvAddresses();
+        var nameServers = entrance.nameServers();
         var run = SentMessageId.newRun();
         var pace = settings.traffic();
         try (var _ = ClusterWatchdog.start(cluster, settings.watchdog());
@@ -82,20 +88,28 @@ final class FailoverTrial {
                                 MessageSelector.byTag("*"),
                                 false,
                                 pace.pollNameServerMillis()));
-                var traffic = trial.send(topic, pace)) {
+                var others = OtherClients.start(trial, entrance, topic + "-clients", settings.clientsPause());
+                var traffic = trial.under(SendingApplication.start(nameServers, topic, run, pace))) {
             trial.hold(WARM_UP);
             if (traffic.acknowledgedCount() == 0)
                 return TrialResult.voided(number, "nothing was acknowledged before the fault: " + traffic.firstError());
             var groups = cluster.plan().groups();
             if (!Polling.until(CONSUMER_IS_BACK_WITHIN, POLL, () -> consumption.hasHeardOf(groups)))
                 return TrialResult.voided(number, "the consumer did not get messages of every group before the fault");
-            var taking = new Taking(number, topic, traffic, consumption);
+            var stuck = others.awaitWorking(CONSUMER_IS_BACK_WITHIN);
+            if (!stuck.isEmpty()) return TrialResult.voided(number, "these did not work before the fault: " + stuck);
+            var taking = new Taking(number, topic, traffic, consumption, others);
             return settings.fault() == FailoverFault.ROLLING ? rolling(taking) : struck(taking);
         }
     }
 
     /// The trial that is going on.
-    private record Taking(int number, String topic, SendingApplication traffic, ConsumingApplication consumption) {}
+    private record Taking(
+            int number,
+            String topic,
+            SendingApplication traffic,
+            ConsumingApplication consumption,
+            OtherClients others) {}
 
     /// Waits, not for ever, until every group is back with the node that is preferred to lead it: so that
     /// trials begin alike, and no planned hand-over falls into one.
@@ -136,9 +150,10 @@ final class FailoverTrial {
             var acknowledged = taking.traffic().byGroup();
             var busiest = Collections.max(groups, Comparator.comparing(group -> acknowledged.getOrDefault(group, 0L)));
             var change = new SwitchWatch(cluster, fault, busiest);
-            boolean isConsumerBack = endure(fault, probes, change, taking.consumption());
+            boolean isConsumerBack = endure(fault, probes, change, taking);
             var watch = new ConsumerResult.Watch(groups, fault.atNanos(), System.nanoTime(), isConsumerBack);
             taking.traffic().stop();
+            taking.others().stop();
             trial.play("heal, settle");
             change.look();
             long underWay = taking.traffic().failedBegunBefore(fault.atNanos() + NOTICED.toNanos());
@@ -152,16 +167,19 @@ final class FailoverTrial {
 
     /// Until it is over: the least time has passed, and every group answered and reached the consumer, or was
     /// waited for long enough. True if all of them reached the consumer.
-    private boolean endure(Fault fault, LeaderProbes probes, SwitchWatch change, ConsumingApplication consumption)
+    private boolean endure(Fault fault, LeaderProbes probes, SwitchWatch change, Taking taking)
             throws ClusterException, IOException, InterruptedException {
         boolean isPaused = settings.fault() == FailoverFault.PAUSE && !settings.watchdog();
         var least = isPaused ? settings.pause().plus(AFTER_THE_PAUSE) : settings.observe();
+        if (settings.fault().isSlowness()) least = least.plus(Latencies.AFTER);
         long longest = Math.max(PATIENCE * least.toNanos(), CONSUMER_IS_BACK_WITHIN.toNanos());
         while (true) {
             long passed = System.nanoTime() - fault.atNanos();
             if (settings.restart() || (isPaused && passed >= settings.pause().toNanos())) trial.play("heal");
             change.look();
-            boolean isBack = fault.led().keySet().stream().allMatch(group -> isBack(fault, group, probes, consumption));
+            boolean isBack =
+                    fault.led().keySet().stream().allMatch(group -> isBack(fault, group, probes, taking.consumption()))
+                            && (passed < least.toNanos() || taking.others().areWorking());
             if (passed >= (isBack ? least.toNanos() : longest)) return isBack;
             trial.hold(POLL);
         }
@@ -189,6 +207,7 @@ final class FailoverTrial {
         trial.play(settings.fault().steps());
         var watch = new ConsumerResult.Watch(cluster.plan().groups(), began, System.nanoTime(), true);
         taking.traffic().stop();
+        taking.others().stop();
         return result(taking, "all", watch, new Account(List.of(), Map.of(), 0));
     }
 
@@ -203,7 +222,7 @@ final class FailoverTrial {
         var acknowledged = traffic.acknowledged();
         taking.consumption()
                 .awaitAll(acknowledged.stream().map(Acknowledged::place).toList(), CONSUMER_IS_PATIENT_FOR);
-        var proof = trial.prove(taking.topic(), acknowledged);
+        var proof = taking.others().prove(trial.prove(taking.topic(), acknowledged));
         return new TrialResult(
                 taking.number(),
                 "",
@@ -217,6 +236,8 @@ final class FailoverTrial {
                 account.phases(),
                 proof,
                 cluster.leaders().contested().isEmpty(),
-                ConsumerResult.of(taking.consumption().deliveries(), acknowledged, watch));
+                ConsumerResult.of(taking.consumption().deliveries(), acknowledged, watch),
+                taking.others().result(watch.fromNanos(), watch.toNanos()),
+                settings.fault().isSlowness() ? Latencies.of(traffic.sent(), watch.groups(), watch.fromNanos()) : null);
     }
 }

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -111,7 +112,20 @@ record Report(String command, String cluster, String client, List<TrialResult> t
         text.append("\n"
                 + Histogram.of("longest gap of a consumer on the struck groups' queues", consumerGaps(counted)) + "\n"
                 + consumers(counted));
-        if (counted.stream().anyMatch(trial -> !trial.phases().isEmpty())) text.append("\n" + phases(counted));
+        text.append(byName(
+                "CLIENT'S LONGEST GAP",
+                counted.stream()
+                        .map(trial -> trial.allClients().longestGapMillis())
+                        .toList()));
+        if (counted.stream()
+                .anyMatch(trial -> !trial.allClients().longestGapMillis().isEmpty()))
+            text.append("failed sends of these: "
+                    + counted.stream()
+                            .mapToLong(trial -> trial.allClients().failedSends())
+                            .sum() + "\n");
+        for (var trial : counted)
+            if (trial.latencies() != null) text.append("trial " + trial.trial() + ": " + trial.latencies() + "\n");
+        text.append(byName("PHASE", counted.stream().map(TrialResult::phases).toList()));
         return text + "\n" + verdict();
     }
 
@@ -163,17 +177,18 @@ record Report(String command, String cluster, String client, List<TrialResult> t
         return table;
     }
 
-    private static TextTable phases(List<TrialResult> counted) {
+    /// A table of the durations that the trials have under each name; nothing if they have none.
+    private static String byName(String heading, List<Map<String, Long>> ofTrials) {
         var names = new LinkedHashSet<String>();
-        for (var trial : counted) names.addAll(trial.phases().keySet());
-        var table = new TextTable("PHASE", "SEEN", "MEDIAN MS", "LONGEST MS");
+        for (var trial : ofTrials) names.addAll(trial.keySet());
+        var table = new TextTable(heading, "SEEN", "MEDIAN MS", "LONGEST MS");
         for (var name : names) {
-            var millis = counted.stream()
-                    .flatMap(trial -> Stream.ofNullable(trial.phases().get(name)))
+            var millis = ofTrials.stream()
+                    .flatMap(trial -> Stream.ofNullable(trial.get(name)))
                     .toList();
             table.row(name.replace("Millis", ""), millis.size(), median(millis), max(millis));
         }
-        return table;
+        return names.isEmpty() ? "" : "\n" + table;
     }
 
     private String verdict() {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// `voided` says why the trial shows nothing, and is empty for one that counts. `longestGapMillis`: no send at all
 /// was acknowledged for so long, from the fault on. `groups`: those that the node led which was struck.
 /// `failedUnderWay`: of the failed sends, those that had begun before the client could notice the fault.
+/// `latencies`: of the sends to these groups, if the node was made slow; else absent (null).
 record TrialResult(
         int trial,
         String voided,
@@ -33,7 +34,9 @@ record TrialResult(
         Map<String, Long> phases,
         @JsonUnwrapped Proof proof,
         boolean oneLeaderPerTerm,
-        ConsumerResult consumer) {
+        ConsumerResult consumer,
+        OtherClients.Result allClients,
+        @Nullable Latencies latencies) {
     /// Result for one broker name. `firstAckMillis`: from the fault until a live node acknowledged a message for
     /// it; absent (null) if none did while the trial ran.
     record GroupResult(String group, @Nullable Long firstAckMillis) {}
@@ -65,7 +68,9 @@ record TrialResult(
                 Map.of(),
                 new Proof(0, 0, 0, true),
                 true,
-                ConsumerResult.NONE);
+                ConsumerResult.NONE,
+                OtherClients.Result.NONE,
+                null);
     }
 
     /// Result of one trial for an application that consumes. Pure.

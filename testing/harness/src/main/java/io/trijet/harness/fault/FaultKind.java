@@ -28,6 +28,7 @@ public enum FaultKind {
     DEAF("heard by the other members, and hears none of them"),
     FLAP("isolated and joined again, every 0.7 s"),
     DELAY("each piece it says to the other members, or hears from them, comes 150 ms late"),
+    LATE("what it says to the other members comes 100 ms late"),
     LAG("each piece it hears from the other members comes 1 s late: a slow follower"),
     LOSS("at 5 % of the pieces that members exchange the connection breaks"),
     ROT_OLD("one bit flipped in each of three records of each group's oldest segment, while it is down"),
@@ -36,6 +37,7 @@ public enum FaultKind {
     DELETE_SEGMENT("each group's oldest segment deleted, while it is down"),
     DELETE_INDEX("queue and key indexes and checkpoints deleted, while it is down"),
     SLOW_FSYNC("every fsync takes 300 ms more", Prerequisite.STRACE),
+    LATE_FSYNC("every fsync takes 100 ms more", Prerequisite.STRACE),
     HANG_FSYNC("every fsync takes 6 s more", Prerequisite.STRACE),
     FAIL_FSYNC("every fsync fails with EIO", Prerequisite.STRACE),
     FREEZE_DISK("every write to its disk hangs, as while a volume snapshot is taken (fsfreeze)", Prerequisite.VOLUME),
@@ -43,7 +45,7 @@ public enum FaultKind {
     CLOCK_AHEAD("the wall clock jumps ahead by an hour, and back when healed", Prerequisite.FAKETIME),
     CLOCK_BACK("the wall clock jumps back by an hour, and ahead when healed", Prerequisite.FAKETIME);
 
-    private static final Set<FaultKind> LINKS = EnumSet.of(ISOLATE, PART, MUTE, DEAF, FLAP, DELAY, LAG, LOSS);
+    private static final Set<FaultKind> LINKS = EnumSet.of(ISOLATE, PART, MUTE, DEAF, FLAP, DELAY, LATE, LAG, LOSS);
     private static final Set<FaultKind> MAY_END_NODE = EnumSet.of(
             FAIL_FSYNC, FULL_DISK, ROT_LIVE, ROT_OLD, ROT_NEW, DELETE_SEGMENT, DELETE_INDEX, LITTLE_MEMORY, NO_FILES);
 

@@ -38,10 +38,10 @@ public record Injection(Check hasBitten, Work heal) {
             case FEW_FILES -> ConnectionFaults.fewFiles(stage, node);
             case HALF_FRAMES -> ConnectionFaults.halfFrames(stage, node);
             case WIPE -> NodeDiskFaults.wipe(stage, node);
-            case ISOLATE, PART, MUTE, DEAF, FLAP, DELAY, LAG, LOSS -> LinkFault.inject(stage, kind, node);
+            case ISOLATE, PART, MUTE, DEAF, FLAP, DELAY, LATE, LAG, LOSS -> LinkFault.inject(stage, kind, node);
             case ROT_OLD, ROT_NEW, ROT_LIVE -> NodeDiskFaults.rot(stage, kind, node);
             case DELETE_SEGMENT, DELETE_INDEX -> NodeDiskFaults.delete(stage, kind, node);
-            case SLOW_FSYNC, HANG_FSYNC, FAIL_FSYNC -> NodeDiskFaults.traceFsync(stage, kind, node);
+            case SLOW_FSYNC, LATE_FSYNC, HANG_FSYNC, FAIL_FSYNC -> NodeDiskFaults.traceFsync(stage, kind, node);
             case FREEZE_DISK -> NodeDiskFaults.freeze(stage, node);
             case FULL_DISK -> NodeDiskFaults.fill(stage, node);
             case CLOCK_AHEAD, CLOCK_BACK -> ClockJump.inject(stage, kind, node);

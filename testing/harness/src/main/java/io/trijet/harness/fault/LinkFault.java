@@ -19,17 +19,27 @@ final class LinkFault {
     private static final Setting VERY_LATE = Setting.late(1_000);
     private static final Setting LOSSY = Setting.lossy(5);
     private static final Map<FaultKind, Setting> SETTINGS = Map.of(
-            FaultKind.ISOLATE, Setting.CUT,
-            FaultKind.FLAP, Setting.CUT,
-            FaultKind.PART, Setting.CUT,
-            FaultKind.MUTE, Setting.CUT,
-            FaultKind.DEAF, Setting.CUT,
-            FaultKind.DELAY, LATE,
-            FaultKind.LAG, VERY_LATE,
-            FaultKind.LOSS, LOSSY);
+            FaultKind.ISOLATE,
+            Setting.CUT,
+            FaultKind.FLAP,
+            Setting.CUT,
+            FaultKind.PART,
+            Setting.CUT,
+            FaultKind.MUTE,
+            Setting.CUT,
+            FaultKind.DEAF,
+            Setting.CUT,
+            FaultKind.DELAY,
+            LATE,
+            FaultKind.LATE,
+            Setting.late(100),
+            FaultKind.LAG,
+            VERY_LATE,
+            FaultKind.LOSS,
+            LOSSY);
     /// They concern what the node says, or what it hears.
     private static final Set<FaultKind> SPEAKING =
-            EnumSet.of(FaultKind.ISOLATE, FaultKind.FLAP, FaultKind.DELAY, FaultKind.MUTE);
+            EnumSet.of(FaultKind.ISOLATE, FaultKind.FLAP, FaultKind.DELAY, FaultKind.LATE, FaultKind.MUTE);
 
     private static final Set<FaultKind> HEARING =
             EnumSet.of(FaultKind.ISOLATE, FaultKind.FLAP, FaultKind.DELAY, FaultKind.DEAF, FaultKind.LAG);

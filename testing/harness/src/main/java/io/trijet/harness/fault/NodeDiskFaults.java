@@ -17,13 +17,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Faults of a node's disk: what is on it changes or is gone, it is full, slow, or hangs.
 final class NodeDiskFaults {
     private static final List<String> DERIVED = List.of("queues", "keys", "checkpoints");
-    private static final int SLOW_MILLIS = 300;
-    private static final int HANG_MILLIS = 6_000;
+    private static final Map<FaultKind, Integer> FSYNC_MILLIS =
+            Map.of(FaultKind.LATE_FSYNC, 100, FaultKind.SLOW_FSYNC, 300, FaultKind.HANG_FSYNC, 6_000);
     private static final Duration TRANSFERS_WITHIN = Duration.ofSeconds(20);
 
     private NodeDiskFaults() {}
@@ -100,7 +102,7 @@ final class NodeDiskFaults {
         long pid = stage.process(node).pid();
         var tracer = kind == FaultKind.FAIL_FSYNC
                 ? FsyncTracer.failing(pid, trace, log)
-                : FsyncTracer.slow(pid, kind == FaultKind.SLOW_FSYNC ? SLOW_MILLIS : HANG_MILLIS, trace, log);
+                : FsyncTracer.slow(pid, Objects.requireNonNull(FSYNC_MILLIS.get(kind)), trace, log);
         return new Injection(
                 () -> {
                     if (!Files.exists(trace)) return false;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.grpc;
 
+import io.trijet.harness.evidence.MessageBody;
+import io.trijet.harness.evidence.SentMessage;
+import io.trijet.harness.evidence.SentMessageId;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -60,5 +63,29 @@ public record GrpcAccess(String endpoints, Optional<Credentials> user) {
                 "a " + what + " of version 5 does not start at " + endpoints + ": " + e.getMessage(),
                 "try again in a moment",
                 e);
+    }
+
+    /// Sends one message, and notes how that ended.
+    public static SentMessage send(Producer producer, String topic, SentMessageId id, int bodyBytes) {
+        var message = SDK.newMessageBuilder()
+                .setTopic(topic)
+                .setKeys(id.toString())
+                .setBody(MessageBody.of(id, bodyBytes))
+                .build();
+        long began = System.nanoTime();
+        try {
+            producer.send(message);
+            return SentMessage.unplaced(id, began, "");
+        } catch (ClientException | RuntimeException e) {
+            return SentMessage.unplaced(id, began, e.toString());
+        }
+    }
+
+    public static void close(AutoCloseable client) {
+        try {
+            client.close();
+        } catch (Exception e) { // The client declares anything.
+            System.err.println("trijet: a client of version 5 did not end in order: " + e.getMessage());
+        }
     }
 }

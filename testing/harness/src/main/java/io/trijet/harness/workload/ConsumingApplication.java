@@ -62,7 +62,17 @@ public final class ConsumingApplication implements AutoCloseable {
     }
 
     public static ConsumingApplication start(String nameServers, Subscription subscription) throws ClusterException {
+        return start(new ConsumingApplication(nameServers, subscription));
+    }
+
+    /// The same in POP mode, which the group must have for the topic.
+    static ConsumingApplication popping(String nameServers, Subscription subscription) throws ClusterException {
         var application = new ConsumingApplication(nameServers, subscription);
+        application.consumer.setClientRebalance(false);
+        return start(application);
+    }
+
+    private static ConsumingApplication start(ConsumingApplication application) throws ClusterException {
         try {
             application.begin();
             return application;

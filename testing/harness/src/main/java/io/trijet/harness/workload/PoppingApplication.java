@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
 import org.apache.rocketmq.client.apis.consumer.PushConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -42,7 +41,7 @@ public final class PoppingApplication implements AutoCloseable {
         try {
             consumer = access.pushConsumer("chaos-pop-" + run, topic, this::consume);
         } catch (Failure e) {
-            close(producer);
+            GrpcAccess.close(producer);
             throw e;
         }
     }
@@ -55,20 +54,7 @@ public final class PoppingApplication implements AutoCloseable {
     }
 
     private SentMessage send(int number) {
-        var id = new SentMessageId(run, STREAM, number);
-        var message = GrpcAccess.SDK
-                .newMessageBuilder()
-                .setTopic(topic)
-                .setKeys(id.toString())
-                .setBody(MessageBody.of(id, BODY_BYTES))
-                .build();
-        long began = System.nanoTime();
-        try {
-            producer.send(message);
-            return SentMessage.unplaced(id, began, "");
-        } catch (ClientException | RuntimeException e) {
-            return SentMessage.unplaced(id, began, e.toString());
-        }
+        return GrpcAccess.send(producer, topic, new SentMessageId(run, STREAM, number), BODY_BYTES);
     }
 
     private ConsumeResult consume(MessageView message) {
@@ -100,15 +86,7 @@ public final class PoppingApplication implements AutoCloseable {
     @Override
     public void close() {
         sending.close();
-        close(producer);
-        close(consumer);
-    }
-
-    private static void close(AutoCloseable client) {
-        try {
-            client.close();
-        } catch (Exception e) { // The client declares anything.
-            System.err.println("trijet: a client of version 5 did not end in order: " + e.getMessage());
-        }
+        GrpcAccess.close(producer);
+        GrpcAccess.close(consumer);
     }
 }

@@ -27,7 +27,9 @@ final class ReportTest {
                 Map.of("detectMillis", 20L),
                 new Proof(lost, 0, 0, true),
                 true,
-                new ConsumerResult(gapMillis * 10, gapMillis, true, 1_000, 2, 0));
+                new ConsumerResult(gapMillis * 10, gapMillis, true, 1_000, 2, 0),
+                new OtherClients.Result(Map.of("ordered producer", gapMillis * 3), 0),
+                null);
     }
 
     private static TrialResult withConsumer(TrialResult trial, ConsumerResult consumer) {
@@ -44,7 +46,9 @@ final class ReportTest {
                 trial.phases(),
                 new Proof(0, 0, 0, true),
                 true,
-                consumer);
+                consumer,
+                OtherClients.Result.NONE,
+                null);
     }
 
     private static Report report(TrialResult... trials) {

@@ -23,6 +23,7 @@ final class TestLab {
                 ListenAddress.LOCAL,
                 Programs.node(),
                 new Lab.Forming(ClusterPlan.Flush.SYNC, groups, new ClusterSecurity.Wish(false, false)),
-                new Lab.Care(true, true, true));
+                new Lab.Care(true, true, true),
+                Optional.empty());
     }
 }

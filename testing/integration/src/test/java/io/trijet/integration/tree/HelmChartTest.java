@@ -60,4 +60,25 @@ final class HelmChartTest {
         assertThat(configuration(release().set("initialNodes", 5).call()))
                 .contains(",trijet-4@trijet-4.trijet:10912\n");
     }
+
+    @Test
+    void one_address_is_a_service_with_a_port_for_every_broker_name_and_routes_name_it() {
+        var inside =
+                release().withNamespace("shop").set("oneAddress.enabled", true).call();
+        var outside = release()
+                .set("oneAddress.enabled", true)
+                .set("oneAddress.type", "LoadBalancer")
+                .set("oneAddress.host", "mq.example.com")
+                .call();
+
+        assertThat(inside)
+                .contains(
+                        "name: trijet-clients",
+                        "type: ClusterIP",
+                        "{ name: broker-2, port: 11011 }",
+                        "{ name: broker-18, port: 12611 }");
+        assertThat(configuration(inside)).contains("public-host = trijet-clients.shop.svc\n");
+        assertThat(outside).contains("type: LoadBalancer");
+        assertThat(configuration(outside)).contains("public-host = mq.example.com\n");
+    }
 }

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.api.answer.BalancerTargets;
+import io.trijet.tools.balancer.HaproxyConfig;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.time.Duration;
+/// `trijet balancer`: the configuration of HAProxy for this cluster.
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "balancer",
+        header = "Print the configuration of HAProxy for this cluster",
+        description = {
+            "Asks every node for its ports, and prints a haproxy.cfg that gives clients one address for the cluster.",
+            "The nodes need the key public-host. Ports for later broker names are included; run it again when nodes come or go."
+        })
+public final class BalancerCommand implements Callable<Integer> {
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    @Mixin
+    private NodesContext context = new NodesContext();
+
+    @Option(
+            names = "--bind",
+            paramLabel = "ADDRESS",
+            description = "the IP address at which HAProxy listens (default: all)")
+    private String bind = "*";
+
+    @Option(
+            names = "--source",
+            paramLabel = "ADDRESS",
+            description =
+                    "the IP address from which it connects to the nodes, if proxy-protocol-from needs a particular one")
+    private Optional<String> source = Optional.empty();
+
+    record Outcome(String haproxy) {}
+
+    @Override
+    public Integer call() throws Failure, InterruptedException {
+        var nodes = targets(context.nodes());
+        try {
+            var text = new HaproxyConfig(nodes, bind, source).text();
+            return context.done(new Outcome(text), text.stripTrailing());
+        } catch (IllegalArgumentException e) {
+            throw new Failure(
+                    ExitCode.CONFIGURATION,
+                    String.valueOf(e.getMessage()),
+                    "correct the nodes' files and restart them: docs/deploy.md, \"One address\"",
+                    e);
+        }
+    }
+
+    /// Of all members: a configuration without one would look complete.
+    private static List<BalancerTargets> targets(Nodes nodes) throws Failure, InterruptedException {
+        var found = new TreeMap<String, BalancerTargets>();
+        for (var node : nodes.all(nodes.lab())) {
+            try (var api = new HttpApi(node.http())) {
+                found.put(node.node(), api.get("/v1/balancer", BalancerTargets.class, PATIENCE));
+            }
+        }
+        var missing = found.values().stream()
+                .flatMap(node -> node.members().stream())
+                .filter(member -> !found.containsKey(member))
+                .distinct()
+                .toList();
+        if (missing.isEmpty()) return List.copyOf(found.values());
+        throw new Failure(
+                ExitCode.UNREACHABLE,
+                "these nodes of the cluster were not found: " + missing,
+                "start them, or name all nodes with --node-urls");
+    }
+}

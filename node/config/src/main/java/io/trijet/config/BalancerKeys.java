@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.protocol.access.AddressRange;
+import io.trijet.shard.config.PublicAddress;
+/// Keys for a load balancer in front of the nodes. `docs/deploy.md` shows what for.
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+final class BalancerKeys {
+    private static final int HIGHEST_PORT = 65_535;
+
+    static final Key<String> PUBLIC_HOST = new Key<>(
+            "public-host",
+            "",
+            "name or IP address of a load balancer in front of all nodes; routes name it instead of the nodes",
+            BalancerKeys::host);
+
+    static final Key<List<Integer>> PUBLIC_PORTS = new Key<>(
+            "public-ports",
+            "",
+            "its ports for the broker names, as 10911,11011; further ones are 100 above the one before; default: this node's ports",
+            text -> items(text).map(Keys::port).toList());
+
+    static final Key<List<AddressRange>> PROXY_PROTOCOL_FROM = new Key<>(
+            "proxy-protocol-from",
+            "",
+            "IP addresses or ranges of load balancers, whose connections must begin with the PROXY protocol's header",
+            text -> items(text).map(BalancerKeys::range).toList());
+
+    private BalancerKeys() {}
+
+    static List<Key<?>> all() {
+        return List.of(PUBLIC_HOST, PUBLIC_PORTS, PROXY_PROTOCOL_FROM);
+    }
+
+    /// `own` are this node's ports for the shards, also for later ones.
+    static Optional<PublicAddress> publicAddress(Configuration values, List<Integer> own, int shards)
+            throws ConfigException {
+        var host = values.get(PUBLIC_HOST);
+        var given = values.get(PUBLIC_PORTS);
+        if (host.isEmpty()) {
+            if (given.isEmpty()) return Optional.empty();
+            throw new ConfigException("public-ports has no effect without public-host: set both, or neither");
+        }
+        if (own.size() < shards)
+            throw new ConfigException(
+                    "public-host needs a port for each broker name, because clients tell brokers apart by it: set group-ports to free ports");
+        var ports = new ArrayList<>(given.isEmpty() ? own : given);
+        while (ports.size() < own.size() && ports.getLast() + ClientPorts.STEP <= HIGHEST_PORT)
+            ports.add(ports.getLast() + ClientPorts.STEP);
+        if (ports.contains(0) || Set.copyOf(ports).size() < Math.max(shards, ports.size()))
+            throw new ConfigException(
+                    "public-ports needs a port of its own for each broker name, but they are " + ports);
+        return Optional.of(new PublicAddress(host, HostNames.ip(host), ports));
+    }
+
+    private static String host(String text) {
+        var host = text.strip();
+        if (host.matches("[0-9A-Fa-f]*(:[0-9A-Fa-f.]*){2,}")) return "[" + host + "]";
+        if (host.matches("[A-Za-z0-9_.-]*|\\[[0-9A-Fa-f:.]+]") && !host.equals("0.0.0.0")) return host;
+        throw new IllegalArgumentException("expected one host name or IP address that clients reach, without a port");
+    }
+
+    private static AddressRange range(String text) {
+        return AddressRange.of(text)
+                .orElseThrow(
+                        () -> new IllegalArgumentException("expected IP addresses or ranges, as 10.0.0.9,10.1.0.0/24"));
+    }
+
+    private static Stream<String> items(String text) {
+        return text.isBlank() ? Stream.empty() : Stream.of(text.split(",", -1)).map(String::strip);
+    }
+}

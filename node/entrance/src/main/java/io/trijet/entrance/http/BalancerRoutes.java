@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.BalancerTargets;
+import io.trijet.environment.Address;
+import io.trijet.shard.config.NodeConfig;
+import io.trijet.shard.config.PublicAddress;
+import java.net.URI;
+/// Routes for a load balancer in front of the nodes: whether it may send clients here, whether this node leads a broker
+/// name, and the node's ports. The health checks use no lane, because they must be answered if one hangs.
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
+    /// HAProxy takes it for "no new connections, and leave the open ones" (`http-check disable-on-404`).
+    private static final int AVOIDED = 404;
+
+    private static final int VIP_STEP = 2;
+    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]", "[0:0:0:0:0:0:0:0]");
+
+    /// `reason` is empty with status 200.
+    private record Verdict(int status, String reason) {}
+
+    void routes(HttpRouting.Builder routing) {
+        ControlApi.get(routing, "/health/clients", (_, response) -> answer(response, forClients()));
+        ControlApi.get(
+                routing,
+                "/health/leader/{name}",
+                (request, response) -> answer(
+                        response, forLeader(request.path().pathParameters().get("name"))));
+        ControlApi.get(routing, "/v1/balancer", (_, response) -> HttpAnswers.send(response, targets()));
+    }
+
+    private static void answer(ServerResponse response, Verdict verdict) {
+        response.status(verdict.status);
+        HttpAnswers.send(response, Map.of("reason", verdict.reason));
+    }
+
+    private Verdict forClients() {
+        var refusal = queries.refusesClients();
+        if (refusal.isPresent()) return new Verdict(503, refusal.get());
+        var node = queries.known().parts();
+        return node.requests().moves().isAvoided()
+                ? new Verdict(
+                        AVOIDED,
+                        "other nodes serve clients better: "
+                                + node.detector().whyYields(node.config().self()))
+                : new Verdict(200, "");
+    }
+
+    private Verdict forLeader(String name) {
+        var refusal = queries.refusesClients();
+        if (refusal.isPresent()) return new Verdict(503, refusal.get());
+        var node = queries.known().parts();
+        int number = node.config().shardNumber(name);
+        if (number < 0)
+            return new Verdict(404, "the broker names are " + node.config().shards());
+        return node.routes().leads().of(number).isHere()
+                ? new Verdict(200, "")
+                : new Verdict(503, "this node does not lead " + name);
+    }
+
+    private BalancerTargets targets() {
+        var node = queries.known().config();
+        var config = facts.get().config();
+        var ports = new ArrayList<BalancerTargets.Port>();
+        for (var name : List.of("namesrv", "grpc"))
+            Optional.ofNullable(facts.get().addresses().get(name))
+                    .map(Address::parse)
+                    .ifPresent(listen ->
+                            ports.add(new BalancerTargets.Port(name, "", listen.port(), reached(listen, node))));
+        for (int number = 0; number < Math.max(1, node.addresses().size()); number++) addBroker(number, node, ports);
+        return new BalancerTargets(
+                node.self().name(),
+                node.members().stream().map(member -> member.node().name()).toList(),
+                node.publicAddress().map(PublicAddress::host).orElse(""),
+                !config.remoting().proxies().isEmpty(),
+                URI.create(node.settings().nameServer().httpUrl()).getScheme() + "://"
+                        + reached(config.listening().http(), node),
+                ports);
+    }
+
+    /// Also for a broker name that the cluster may get later.
+    private void addBroker(int number, NodeConfig node, List<BalancerTargets.Port> ports) {
+        var listening = facts.get().config().listening();
+        var own = new Address(listening.broker().host(), node.addressOf(number).port());
+        int publicPort = node.publicAddress().map(one -> one.of(number).port()).orElse(own.port());
+        var brokerName = number < node.shards().size() ? node.shards().get(number) : "";
+        var name = "broker-" + (number + 1);
+        ports.add(new BalancerTargets.Port(name, brokerName, publicPort, reached(own, node)));
+        for (var vip : listening.more())
+            if (vip.isOptional() && vip.shard() == number)
+                ports.add(new BalancerTargets.Port(
+                        name + "-vip", brokerName, publicPort - VIP_STEP, reached(vip.listen(), node)));
+    }
+
+    private static String reached(Address listen, NodeConfig node) {
+        return (WILDCARDS.contains(listen.host())
+                        ? new Address(node.own().broker().host(), listen.port())
+                        : listen)
+                .toString();
+    }
+}

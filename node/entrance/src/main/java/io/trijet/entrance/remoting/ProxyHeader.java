@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.remoting;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.haproxy.HAProxyCommand;
+import io.netty.handler.codec.haproxy.HAProxyMessage;
+import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
+import io.netty.handler.codec.haproxy.HAProxyProxiedProtocol;
+import io.netty.util.AttributeKey;
+import io.netty.util.ReferenceCountUtil;
+import io.trijet.environment.Address;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// The first handler of a connection from a load balancer: reads the header of the PROXY protocol (version 1 or 2),
+/// which names the client, and then makes way. Owned by the connection's loop.
+///
+/// The header is required. If it were optional, a client behind a load balancer that sends none could send its own.
+public final class ProxyHeader extends ChannelInboundHandlerAdapter {
+    private static final AttributeKey<Address> CLIENT = AttributeKey.valueOf("client");
+
+    /// Cloud load balancers add a few fields of their own.
+    private static final int MAX_EXTENSION_BYTES = 4096;
+
+    private final Runnable whenRead;
+    private final Consumer<String> whenRefused;
+    private final Future<?> deadline;
+    private boolean isOver;
+
+    private ProxyHeader(Channel channel, Duration within, Runnable whenRead, Consumer<String> whenRefused) {
+        this.whenRead = whenRead;
+        this.whenRefused = whenRefused;
+        deadline = channel.eventLoop()
+                .schedule(
+                        () -> refuse(channel, "nothing came within " + within), within.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /// `whenRead` adds the handlers that take over. `whenRefused` hears why the connection was closed instead.
+    static void expect(Channel channel, Duration within, Runnable whenRead, Consumer<String> whenRefused) {
+        channel.pipeline()
+                .addLast(
+                        new HAProxyMessageDecoder(MAX_EXTENSION_BYTES, true),
+                        new ProxyHeader(channel, within, whenRead, whenRefused));
+    }
+
+    /// The client's address: as a load balancer has told it, else the socket's.
+    public static Address clientOf(Channel channel) {
+        var told = channel.attr(CLIENT).get();
+        if (told != null) return told;
+        return channel.remoteAddress() instanceof InetSocketAddress socket
+                ? new Address(socket.getAddress().getHostAddress(), socket.getPort())
+                : new Address("unknown", 0);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        try {
+            if (!isOver && message instanceof HAProxyMessage header) makeWay(ctx, header);
+        } finally {
+            ReferenceCountUtil.release(message);
+        }
+    }
+
+    /// A header without an IP address is that of the load balancer's own health check.
+    private void makeWay(ChannelHandlerContext ctx, HAProxyMessage header) {
+        var protocol = header.proxiedProtocol();
+        boolean isTcp = protocol == HAProxyProxiedProtocol.TCP4 || protocol == HAProxyProxiedProtocol.TCP6;
+        if (isTcp && header.command() == HAProxyCommand.PROXY)
+            ctx.channel()
+                    .attr(CLIENT)
+                    .set(new Address(
+                            InetAddress.ofLiteral(header.sourceAddress()).getHostAddress(), header.sourcePort()));
+        end();
+        whenRead.run();
+        ctx.fireChannelActive();
+        ctx.pipeline().remove(this);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        end();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        if (cause instanceof IOException) {
+            var _ = ctx.close();
+        } else refuse(ctx.channel(), "it sent other bytes");
+    }
+
+    private void refuse(Channel channel, String why) {
+        if (isOver) return;
+        end();
+        whenRefused.accept("proxy-protocol-from lists this address, so a PROXY header must come first, but " + why);
+        var _ = channel.close();
+    }
+
+    private void end() {
+        isOver = true;
+        deadline.cancel(false);
+    }
+}

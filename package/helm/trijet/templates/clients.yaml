@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: Apache-2.0
+{{- if .Values.oneAddress.enabled }}
+# The one address of clients: it leads to the nodes that are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .Release.Name }}-clients
+  labels: { app: {{ .Release.Name }} }
+  {{- with .Values.oneAddress.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ .Values.oneAddress.type }}
+  selector: { app: {{ .Release.Name }} }
+  ports:
+    - { name: namesrv, port: 9876 }
+    - { name: grpc, port: 8081 }
+    # Also for the broker names that the cluster may get later.
+    {{- range $i := until 18 }}
+    - { name: broker-{{ add 1 $i }}, port: {{ add 10911 (mul 100 $i) }} }
+    {{- end }}
+{{- end }}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.balancer;
+
+import io.trijet.api.answer.BalancerTargets;
+import io.trijet.harness.cluster.NodeApiClient;
+import io.trijet.harness.cluster.NodePlan;
+/// One node as the built-in load balancer knows it: its health, its ports, and the connections to it. Any thread.
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+final class Backend {
+    private static final Duration ANSWERS_WITHIN = Duration.ofMillis(500);
+    private static final int FAILURES_UNTIL_DOWN = 3;
+    private static final int AVOIDED_STATUS = 404;
+
+    /// The best first.
+    enum State {
+        UP,
+        AVOIDED,
+        DOWN
+    }
+
+    private final NodePlan node;
+    private final NodeApiClient http;
+    private final Set<SocketPair> connections = ConcurrentHashMap.newKeySet();
+    private volatile State state = State.DOWN;
+    private volatile List<BalancerTargets.Port> ports = List.of();
+    /// Owned by the thread that checks.
+    private int failures;
+
+    Backend(NodePlan node, NodeApiClient http) {
+        this.node = node;
+        this.http = http;
+    }
+
+    State state() {
+        return state;
+    }
+
+    List<BalancerTargets.Port> ports() {
+        return ports;
+    }
+
+    Set<SocketPair> connections() {
+        return connections;
+    }
+
+    /// False if the check failed. A node that is down loses its connections, so that clients of a hung one go on.
+    boolean check() throws InterruptedException {
+        int status = status("/health/clients");
+        boolean isUp = status == 200 || status == AVOIDED_STATUS;
+        failures = isUp ? 0 : Math.min(failures + 1, FAILURES_UNTIL_DOWN);
+        if (isUp) state = status == 200 ? State.UP : State.AVOIDED;
+        if (failures == FAILURES_UNTIL_DOWN) {
+            state = State.DOWN;
+            connections.forEach(SocketPair::close);
+        }
+        return isUp;
+    }
+
+    /// Keeps what it knows if the node does not answer.
+    void learnPorts(OneAddress address) throws InterruptedException {
+        try {
+            ports = address.targetsOf(node, http).ports();
+        } catch (IOException | NodeApiClient.Refused _) {
+            // It is asked again after a later check.
+        }
+    }
+
+    boolean leads(String brokerName) throws InterruptedException {
+        return state == State.UP && status("/health/leader/" + brokerName) == 200;
+    }
+
+    /// 0 without an answer.
+    private int status(String path) throws InterruptedException {
+        try {
+            http.get(node, path, ANSWERS_WITHIN);
+            return 200;
+        } catch (NodeApiClient.Refused e) {
+            return e.status();
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.balancer;
+
+import io.trijet.api.answer.AnswerJson;
+import io.trijet.api.answer.BalancerTargets;
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.FreePorts;
+import io.trijet.harness.cluster.NodeApiClient;
+import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.cluster.PortPlan;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+/// The ports on loopback at which a load balancer stands in front of a cluster on this machine.
+///
+/// `brokers` are for the broker names; nodes assume further ones 100 above the last.
+import java.util.stream.Collectors;
+
+public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
+    private static final int MOST_BROKER_NAMES = 18;
+
+    public OneAddress {
+        brokers = List.copyOf(brokers);
+    }
+
+    /// Beside the customary ports of the nodes.
+    public static OneAddress standard() {
+        return new OneAddress(9875, 8090, List.of(10_901));
+    }
+
+    /// In a `PortBlock` of its own.
+    public static OneAddress startingAt(int firstPort) {
+        var ports = PortPlan.startingAt(firstPort);
+        return new OneAddress(ports.namesrv(0), ports.grpc(0), ports.groups(0, MOST_BROKER_NAMES));
+    }
+
+    /// For the configuration of every node.
+    public Map<String, String> settings() {
+        var ports = brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
+        return Map.of("public-host", NodePlan.HOST, "public-ports", ports);
+    }
+
+    /// Routes would send clients to whatever else listens there.
+    public void requireFree() throws ClusterException {
+        FreePorts.requireFree(nameServer, "the load balancer (--no-balancer does without)");
+        FreePorts.requireFree(grpc, "the load balancer (--no-balancer does without)");
+        FreePorts.requireFree(brokers.getFirst(), "the load balancer (--no-balancer does without)");
+    }
+
+    public String namesrvAddress() {
+        return NodePlan.HOST + ":" + nameServer;
+    }
+
+    public String grpcEndpoint() {
+        return NodePlan.HOST + ":" + grpc;
+    }
+
+    /// Asks a node for its ports. It takes the public ones of name server and gRPC for its own, which on one machine
+    /// they cannot be.
+    BalancerTargets targetsOf(NodePlan node, NodeApiClient http)
+            throws IOException, NodeApiClient.Refused, InterruptedException {
+        var told = AnswerJson.read(http.get(node, "/v1/balancer", Duration.ofSeconds(5)), BalancerTargets.class);
+        var ports = told.ports().stream()
+                .map(port -> new BalancerTargets.Port(port.name(), port.brokerName(), publicPort(port), port.target()))
+                .toList();
+        return new BalancerTargets(
+                told.node(), told.members(), told.publicHost(), told.proxyProtocol(), told.http(), ports);
+    }
+
+    private int publicPort(BalancerTargets.Port port) {
+        if (port.name().equals("namesrv")) return nameServer;
+        return port.name().equals("grpc") ? grpc : port.publicPort();
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.balancer;
+
+import java.io.IOException;
+import java.net.Socket;
+/// A client's connection and the one to a node that it is passed on to.
+
+record SocketPair(Socket client, Socket node) {
+    private static final int PIECE_BYTES = 16 * 1024;
+
+    /// Returns when both directions have ended. The end of one is passed on as such: a node that sends a client away
+    /// closes its output first.
+    void pump() throws InterruptedException {
+        var back = Thread.ofVirtual().name("balancer-back").start(() -> copy(node, client));
+        copy(client, node);
+        back.join();
+    }
+
+    private void copy(Socket from, Socket to) {
+        var piece = new byte[PIECE_BYTES];
+        try {
+            to.setTcpNoDelay(true);
+            var in = from.getInputStream();
+            var out = to.getOutputStream();
+            for (int length = in.read(piece); length >= 0; length = in.read(piece)) out.write(piece, 0, length);
+            to.shutdownOutput();
+        } catch (IOException _) {
+            close();
+        }
+    }
+
+    void close() {
+        try (client;
+                node) {
+            // Closes the second also if the first fails.
+        } catch (IOException _) {
+            // Nothing is left to do with them.
+        }
+    }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.failover;
+
+import io.trijet.harness.balancer.BuiltInBalancer;
+import io.trijet.harness.balancer.Haproxy;
+import io.trijet.harness.balancer.OneAddress;
+import io.trijet.harness.cluster.ClusterException;
+import io.trijet.harness.cluster.ClusterPlan;
+/// How the clients of `trijet failover` reach its cluster: through a load balancer, or each node by its own address.
+import io.trijet.harness.cluster.PortBlock;
+import io.trijet.harness.cluster.TemporaryCluster;
+import io.trijet.harness.grpc.GrpcAccess;
+import io.trijet.harness.workload.EveryKindOfClient;
+import io.trijet.tools.wire.OwnCredentials;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+final class Entrance implements AutoCloseable {
+    private static final Duration KNOWN_WITHIN = Duration.ofSeconds(30);
+
+    /// The values of `--one-address`.
+    enum Kind {
+        NONE,
+        BUILTIN,
+        HAPROXY
+    }
+
+    private final Kind kind;
+    private final PortBlock ports;
+    private final OneAddress address;
+    private Optional<BuiltInBalancer> builtIn = Optional.empty();
+    private Optional<Haproxy> haproxy = Optional.empty();
+
+    Entrance(Kind kind) throws ClusterException {
+        this.kind = kind;
+        ports = PortBlock.claim();
+        address = OneAddress.startingAt(ports.first());
+    }
+
+    /// For the nodes' files.
+    Map<String, String> settings() {
+        return kind == Kind.NONE ? Map.of() : address.settings();
+    }
+
+    /// Starts the load balancer in front of the running cluster.
+    EveryKindOfClient.Cluster open(TemporaryCluster cluster) throws IOException, InterruptedException {
+        var plan = cluster.plan();
+        if (kind == Kind.NONE) return reachedAt(plan.namesrvAddresses(), plan.grpcEndpoints(), plan);
+        if (kind == Kind.HAPROXY) haproxy = Optional.of(Haproxy.start(address, plan, cluster.http()));
+        else {
+            builtIn = Optional.of(BuiltInBalancer.start(address, plan::nodes, cluster.http()));
+            if (!builtIn.get().awaitKnown(plan.nodes(), KNOWN_WITHIN))
+                throw new IOException("the nodes do not tell the load balancer their ports");
+        }
+        return reachedAt(address.namesrvAddress(), address.grpcEndpoint(), plan);
+    }
+
+    private static EveryKindOfClient.Cluster reachedAt(String nameServers, String endpoints, ClusterPlan plan) {
+        return new EveryKindOfClient.Cluster(
+                nameServers, new GrpcAccess(endpoints, OwnCredentials.known()), plan.groups());
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (ports) {
+            haproxy.ifPresent(Haproxy::close);
+            if (builtIn.isPresent()) builtIn.get().close();
+        }
+    }
+}

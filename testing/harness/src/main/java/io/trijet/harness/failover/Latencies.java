@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.failover;
+
+import io.trijet.harness.evidence.SentMessage;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+/// The median time of the acknowledged sends to some broker names: before a fault, and from 10 s after it on. Pure.
+///
+/// -1 where there was no such send.
+import java.util.stream.Stream;
+
+record Latencies(double beforeMillis, double afterMillis) {
+    static final Duration AFTER = Duration.ofSeconds(10);
+
+    /// The first sends of a client are slow.
+    private static final Duration BEFORE = Duration.ofSeconds(2);
+
+    static Latencies of(List<SentMessage> sent, Collection<String> brokers, long faultNanos) {
+        var struck = sent.stream()
+                .filter(one -> one.place()
+                        .filter(at -> brokers.contains(at.queue().broker()))
+                        .isPresent())
+                .toList();
+        return new Latencies(
+                median(struck.stream()
+                        .filter(one ->
+                                one.endedNanos() - faultNanos < 0 && faultNanos - one.beganNanos() < BEFORE.toNanos())),
+                median(struck.stream().filter(one -> one.beganNanos() - faultNanos >= AFTER.toNanos())));
+    }
+
+    private static double median(Stream<SentMessage> sends) {
+        var nanos = sends.mapToLong(one -> one.endedNanos() - one.beganNanos())
+                .sorted()
+                .toArray();
+        return nanos.length == 0 ? -1 : Math.round(nanos[nanos.length / 2] / 1e5) / 10.0;
+    }
+
+    @Override
+    public String toString() {
+        return "latency " + beforeMillis + " ms before, " + afterMillis + " ms from " + AFTER.toSeconds() + " s after";
+    }
+}

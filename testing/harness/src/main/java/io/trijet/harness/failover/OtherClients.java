@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.harness.failover;
+
+import io.trijet.harness.cluster.ClusterException;
+/// The clients of `--all-clients` in one trial; without that option there are none. One thread.
+import io.trijet.harness.evidence.Proof;
+import io.trijet.harness.rounds.Polling;
+import io.trijet.harness.trial.Trial;
+import io.trijet.harness.workload.EveryKindOfClient;
+import io.trijet.tools.exit.Failure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clients, Duration pause)
+        implements AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    /// `longestGapMillis`: by kind of client, of any broker name, from the fault on.
+    record Result(Map<String, Long> longestGapMillis, long failedSends) {
+        static final Result NONE = new Result(Map.of(), 0);
+    }
+
+    static OtherClients start(Trial trial, EveryKindOfClient.Cluster entrance, String topic, Optional<Duration> pause)
+            throws Failure, InterruptedException {
+        if (pause.isEmpty()) return new OtherClients(trial, topic, Optional.empty(), Duration.ZERO);
+        for (var name : EveryKindOfClient.topics(topic)) trial.createTopic(name, 1);
+        return new OtherClients(
+                trial, topic, Optional.of(EveryKindOfClient.start(entrance, topic, pause.get())), pause.get());
+    }
+
+    /// Returns the kinds that do not work after that time.
+    List<String> awaitWorking(Duration within) throws InterruptedException {
+        return Polling.ask(within, POLL, this::stuck, List::isEmpty);
+    }
+
+    boolean areWorking() {
+        return stuck().isEmpty();
+    }
+
+    /// A version 5 producer gets to each broker name once in a round of them.
+    private List<String> stuck() {
+        var lately = pause.multipliedBy(trial.plan().groups().size()).plusSeconds(1);
+        return clients.map(all -> all.stuckSince(System.nanoTime() - lately.toNanos()))
+                .orElse(List.of());
+    }
+
+    void stop() throws InterruptedException {
+        if (clients.isPresent()) clients.get().stop();
+    }
+
+    /// `others` together with the proof for the ordered producer's messages.
+    Proof prove(Proof others) throws ClusterException, IOException, InterruptedException {
+        return clients.isEmpty()
+                ? others
+                : others.and(trial.prove(topic, clients.get().acknowledged()));
+    }
+
+    Result result(long fromNanos, long toNanos) {
+        return clients.map(all -> new Result(all.gapsMillis(fromNanos, toNanos), all.failedCount()))
+                .orElse(Result.NONE);
+    }
+
+    @Override
+    public void close() {
+        clients.ifPresent(EveryKindOfClient::close);
+    }
+}

@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.integration.failover;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.environment.Address;
+import io.trijet.harness.balancer.Haproxy;
+import io.trijet.harness.balancer.OneAddress;
+import io.trijet.harness.evidence.MessageBody;
+import io.trijet.harness.evidence.SentMessageId;
+import io.trijet.harness.workload.RecordingProducer;
+import io.trijet.harness.workload.SendingApplication;
+import io.trijet.integration.client.Clients;
+import io.trijet.integration.client.GrpcClients;
+import io.trijet.integration.client.MqAdmin;
+import io.trijet.integration.client.Received;
+import io.trijet.integration.cluster.ClusterSetup;
+import io.trijet.integration.cluster.Programs;
+import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.tree.SourceTree;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.rocketmq.acl.common.AclClientRPCHook;
+import org.apache.rocketmq.acl.common.AclUtils;
+import org.apache.rocketmq.acl.common.SessionCredentials;
+import org.apache.rocketmq.client.apis.consumer.ConsumeResult;
+import org.apache.rocketmq.client.apis.producer.TransactionResolution;
+import org.apache.rocketmq.client.producer.LocalTransactionState;
+import org.apache.rocketmq.client.producer.SendStatus;
+import org.apache.rocketmq.client.producer.TransactionListener;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The default cluster behind HAProxy, configured as `trijet balancer` prints it, with the PROXY protocol. The clients
+/// never ask for routes a second time.
+@Tag("long")
+final class LoadBalancerTest {
+    private static final String HOST = "127.0.0.10";
+    private static final int NEVER = 3_600_000;
+
+    @TempDir
+    private Path directory;
+
+    private static ClusterSetup behindIt() throws Exception {
+        var ports = OneAddress.startingAt(TestCluster.freeBlock()).settings();
+        return TestCluster.raft().with(ports).with("public-host", HOST).with("proxy-protocol-from", HOST);
+    }
+
+    private Haproxy haproxy(TestCluster cluster) throws Exception {
+        var printed = cluster.trijet("balancer", "--bind", HOST, "--source", HOST);
+        assertThat(printed).startsWith("0 ");
+        return Haproxy.start(printed.substring(2), directory, Address.parse(namesrv(cluster)));
+    }
+
+    private static String namesrv(TestCluster cluster) {
+        return HOST + ":" + cluster.node("n0").namesrv();
+    }
+
+    private static Message message(String topic, String body) {
+        return new Message(topic, body.getBytes(UTF_8));
+    }
+
+    @Test
+    void transactions_queue_locks_and_version_5_clients_go_on_after_a_leader_has_died() throws Exception {
+        try (var cluster = behindIt().with("transaction-check-interval", "2s").start();
+                var _ = haproxy(cluster);
+                var clients = new Clients(namesrv(cluster)).pollingEvery(NEVER);
+                var version5 = new GrpcClients(HOST + ":" + cluster.node("n0").grpc(), true)) {
+            cluster.createTopic("orders", 1);
+            var ordered = new Received();
+            clients.consume("in-order", "orders", ordered.orderly());
+            var popped = ConcurrentHashMap.<String>newKeySet();
+            version5.pushConsumer("version-5", "orders", message -> {
+                popped.add(GrpcClients.body(message));
+                return ConsumeResult.SUCCESS;
+            });
+            var grpcProducer = version5.producer("orders", _ -> TransactionResolution.COMMIT);
+            var isDecided = new AtomicBoolean();
+            var payer = clients.transactionProducer("payers", undecidedUntil(isDecided));
+            var sent = new ArrayList<String>();
+            for (int i = 0; i < 3; i++) {
+                sent.add("half-" + i);
+                assertThat(payer.sendMessageInTransaction(message("orders", sent.getLast()), null)
+                                .getSendStatus())
+                        .isEqualTo(SendStatus.SEND_OK);
+            }
+
+            cluster.killLeader("broker-b");
+            isDecided.set(true);
+            var producer = clients.producer();
+            for (var queue : producer.fetchPublishMessageQueues("orders")) {
+                sent.add("after-" + queue.getBrokerName());
+                producer.send(message("orders", sent.getLast()), queue);
+            }
+            sent.add("by-grpc");
+            grpcProducer.send(GrpcClients.message("orders", "by-grpc").build());
+
+            TestCluster.await("all to be consumed").untilAsserted(() -> {
+                assertThat(ordered.bodies()).containsAll(sent);
+                assertThat(popped).containsAll(sent);
+            });
+        }
+    }
+
+    private static TransactionListener undecidedUntil(AtomicBoolean isDecided) {
+        return new TransactionListener() {
+            @Override
+            public LocalTransactionState executeLocalTransaction(Message half, Object argument) {
+                return LocalTransactionState.UNKNOW;
+            }
+
+            @Override
+            public LocalTransactionState checkLocalTransaction(MessageExt half) {
+                return isDecided.get() ? LocalTransactionState.COMMIT_MESSAGE : LocalTransactionState.UNKNOW;
+            }
+        };
+    }
+
+    @Test
+    void no_send_fails_while_a_node_is_drained_and_a_new_broker_name_needs_no_new_configuration() throws Exception {
+        try (var cluster = behindIt().patient().growing().start();
+                var _ = haproxy(cluster);
+                var clients = new Clients(namesrv(cluster)).pollingEvery(NEVER)) {
+            assertThat(cluster.trijet("broker", "add", "broker-d", "--route-poll", "1"))
+                    .startsWith("0 ");
+            cluster.createTopic("orders", 1);
+            var producer = clients.producer();
+            var sent = producer.send(message("orders", "new"), new MessageQueue("orders", "broker-d", 0));
+            assertThat(MqAdmin.run(namesrv(cluster), "queryMsgById -t orders -i " + sent.getOffsetMsgId()))
+                    .containsPattern("Born Host: +127.0.0.1:")
+                    .containsPattern("Store Host: +" + HOST);
+            assertThat(MqAdmin.run(namesrv(cluster), "clusterList").lines().filter(line -> line.contains(HOST)))
+                    .hasSize(4);
+
+            var recording = RecordingProducer.of(producer);
+            var run = SentMessageId.newRun();
+            try (var sending = new SendingApplication(Duration.ofMillis(20))) {
+                sending.launch("in-order", number -> {
+                    var id = new SentMessageId(run, 0, number);
+                    return recording.sendInOrder(
+                            id, new Message("orders", "", id.toString(), MessageBody.of(id, 200)), 0);
+                });
+                var node = cluster.leader("broker-a").node().name();
+                assertThat(cluster.trijet("node", "drain", node)).startsWith("0 ");
+                cluster.kill(node);
+                assertThat(sending.awaitAcknowledged(sending.acknowledgedCount() + 50, TestCluster.PATIENCE))
+                        .isTrue();
+                sending.stop();
+                assertThat(sending.failed()).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void permissions_by_address_see_the_client() throws Exception {
+        var file = Files.createFile(
+                directory.resolve("admin.yml"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(file, "accessKey: admin\nsecretKey: first-secret\n");
+        try (var cluster = behindIt()
+                        .patient()
+                        .with("authentication", "enforcing")
+                        .with("first-user-file", file.toString())
+                        .start();
+                var _ = haproxy(cluster);
+                var admin = Clients.of(namesrv(cluster), AclUtils.getAclRPCHook(file.toString()));
+                var ann = Clients.of(
+                        namesrv(cluster), new AclClientRPCHook(new SessionCredentials("ann", "anns-secret")))) {
+            var tool = admin.admin();
+            var broker = tool.examineBrokerClusterInfo()
+                    .getBrokerAddrTable()
+                    .get("broker-a")
+                    .selectBrokerAddr();
+            for (var topic : List.of("near", "far")) admin.createKeptTopic(topic);
+            tool.createUser(broker, "ann", "anns-secret", "Normal");
+            tool.createAcl(broker, "User:ann", List.of("Topic:near"), List.of("Pub"), List.of("127.0.0.1"), "Allow");
+            tool.updateAcl(broker, "User:ann", List.of("Topic:far"), List.of("Pub"), List.of(HOST), "Allow");
+            var producer = ann.producer();
+
+            TestCluster.await("her permission")
+                    .until(() -> producer.send(message("near", "m")).getSendStatus() == SendStatus.SEND_OK);
+            assertThatThrownBy(() -> producer.send(message("far", "m"))).hasStackTraceContaining("permission");
+        }
+    }
+
+    @Test
+    void haproxy_accepts_the_configuration_for_compose() throws Exception {
+        var compose = Files.readString(SourceTree.root().resolve("package/compose.one-address.yaml"));
+        var file = Files.writeString(
+                directory.resolve("haproxy.cfg"),
+                compose.substring(compose.indexOf("      global")).replace("init-addr libc,none", "init-addr none"));
+
+        assertThat(Programs.run(List.of("/usr/sbin/haproxy", "-c", "-f", file.toString())))
+                .startsWith("0 ")
+                .doesNotContain("WARNING");
+    }
+}
