@@ -71,7 +71,9 @@ public sealed interface CatalogRequest extends Request {
                     (create, _) -> List.of(toGroup(create.group().name(), CREATE, UPDATE))),
             command(
                     to("UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST", 225, CATALOG, LEADER),
-                    (_, body) -> new CreateGroups(Json.readObject(body).list("groupConfigList", GroupConfig::fromJson)),
+                    (in, body) -> new CreateGroups(
+                            Json.readObject(body).list("groupConfigList", GroupConfig::fromJson),
+                            in.flag("trijetIfMissing", false)),
                     (create, _) -> create.groups().stream()
                             .map(group -> toGroup(group.name(), CREATE, UPDATE))
                             .toList()),
@@ -202,7 +204,8 @@ public sealed interface CatalogRequest extends Request {
 
     record CreateGroup(GroupConfig group) implements CatalogRequest {}
 
-    record CreateGroups(List<GroupConfig> groups) implements CatalogRequest {
+    /// `ifMissing`: only their names count, and they are created as their first consumer would.
+    record CreateGroups(List<GroupConfig> groups, boolean ifMissing) implements CatalogRequest {
         public CreateGroups {
             groups = List.copyOf(groups);
         }

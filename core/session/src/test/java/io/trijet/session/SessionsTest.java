@@ -24,6 +24,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.body.GroupConfig;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.session.call.Times;
 import io.trijet.shard.BrokerMetric;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Who is served, and what clients learn on their streams.
 final class SessionsTest {
@@ -140,6 +142,22 @@ final class SessionsTest {
                         .getCustomizedBackoff()
                         .getNextList())
                 .containsExactly(Times.duration(250), Times.duration(4000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void a_consumer_creates_its_group_at_any_node_and_leaves_one_that_exists_as_it_is(int node) throws IOException {
+        var cluster = new SimulatedGrpcCluster();
+        new TestClient(cluster, node, "first").stream(TestClient.consumer(ClientType.SIMPLE_CONSUMER));
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(cluster.node(0).broker().catalog().whole().group(GROUP)).isEqualTo(GroupConfig.named(GROUP));
+
+        cluster.createGroup(GROUP, "{\"retryMaxTimes\":3}");
+        new TestClient(cluster, node, "second").stream(TestClient.consumer(ClientType.SIMPLE_CONSUMER));
+        cluster.pass(Duration.ofSeconds(1));
+        assertThat(cluster.node(0).broker().catalog().whole().group(GROUP))
+                .extracting(GroupConfig::maxRetries)
+                .isEqualTo(3);
     }
 
     /// The Node.js client would open another one, and its process would never end.

@@ -67,10 +67,22 @@ public final class GroupAdministration implements Feature {
     public void install(RequestHandlers handlers) {
         handlers.on(
                 CatalogRequest.CreateGroup.class, (request, exchange) -> create(List.of(request.group()), exchange));
-        handlers.on(CatalogRequest.CreateGroups.class, (request, exchange) -> create(request.groups(), exchange));
+        handlers.on(CatalogRequest.CreateGroups.class, (request, exchange) -> {
+            if (request.ifMissing()) createMissing(request.groups(), exchange);
+            else create(request.groups(), exchange);
+        });
         handlers.on(CatalogRequest.DescribeGroup.class, this::describe);
         handlers.on(CatalogRequest.AllGroupConfigs.class, this::list);
         handlers.on(CatalogRequest.DeleteGroup.class, this::delete);
+    }
+
+    private void createMissing(List<GroupConfig> wanted, Exchange exchange) {
+        var names = wanted.stream().map(GroupConfig::name).distinct().toList();
+        var fault = names.stream()
+                .flatMap(name -> NameRules.groupFault(name, config.settings().protocol()).stream())
+                .findFirst();
+        if (fault.isPresent()) exchange.refuse(ResponseCode.INVALID_PARAMETER, fault.get());
+        else groups.createMissing(names, () -> exchange.answer(Response.ok()));
     }
 
     private Catalog catalog() {

@@ -51,6 +51,7 @@ public final class HeartbeatHandler implements Feature {
     private final SharedMemberships memberships;
     private final ClusterClients known;
     private final SubscriptionGroups groups;
+    private final GroupCreator creator;
     private final ClientPushes pushes;
     private final ShardContext context;
     private final Set<String> changed = new TreeSet<>();
@@ -60,14 +61,15 @@ public final class HeartbeatHandler implements Feature {
             ShardContext context,
             Clients clients,
             RegistrationExchange others,
-            SubscriptionGroups groups,
+            GroupCreator creator,
             ClientPushes pushes) {
         this.context = context;
         registry = clients.registry;
         known = clients.known;
         memberships = clients.memberships;
         others.onChange(this::tell);
-        this.groups = groups;
+        this.creator = creator;
+        groups = creator.groups();
         this.pushes = pushes;
     }
 
@@ -125,7 +127,7 @@ public final class HeartbeatHandler implements Feature {
                 if (isNew) watch(exchange.connection());
                 tell(groupsChanged);
                 boolean asksAgain = heartbeat.fingerprint() == 0 || !complete;
-                groups.createMissing(client.memberships().keySet(), () -> exchange.answer(heartbeatAnswer(asksAgain)));
+                creator.createMissing(client.memberships().keySet(), () -> exchange.answer(heartbeatAnswer(asksAgain)));
             }
         }
     }

@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /// Subscription groups and their retry topics, created by a consumer's first heartbeat or by an operator.
 ///
-/// Owned by the shard's lane. Only the leader makes one; a follower takes the heartbeat and leaves the rest to
-/// the leader, who gets it too.
+/// Owned by the shard's lane. Only the leader makes one; `GroupCreator` asks it to.
 public final class SubscriptionGroups {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionGroups.class);
 
@@ -92,13 +91,9 @@ public final class SubscriptionGroups {
 
     /// Makes groups that a broker name does not have, up to the limit, with their retry topics. `whenDone` runs
     /// when all that could be done is, whatever the outcome: the next heartbeat tries again.
-    public void createMissing(Collection<String> names, Runnable whenDone) {
-        var missing = new ArrayList<GroupConfig>();
-        for (var name : names) {
-            boolean isEverywhere = onEach(name).size() == config.shards().size() && hasRetryTopic(name);
-            if (!isEverywhere) missing.add(catalog.get().everywhere(config.shards(), GroupConfig.named(name)));
-        }
-        if (missing.isEmpty() || !mayCreate() || !hasRoomFor(missing.size())) {
+    void createMissing(Collection<String> names, Runnable whenDone) {
+        var missing = missing(names);
+        if (missing.isEmpty()) {
             whenDone.run();
             return;
         }
@@ -106,6 +101,16 @@ public final class SubscriptionGroups {
         boolean proposed = machine.propose(new StateChange.GroupsPut(missing), _ -> whenDone.run());
         if (proposed) LOG.info("node={} consumer groups created: {}", config.self(), names);
         else whenDone.run();
+    }
+
+    /// Those of these groups that `createMissing` would make.
+    List<GroupConfig> missing(Collection<String> names) {
+        var missing = new ArrayList<GroupConfig>();
+        for (var name : names) {
+            boolean isEverywhere = onEach(name).size() == config.shards().size() && hasRetryTopic(name);
+            if (!isEverywhere) missing.add(catalog.get().everywhere(config.shards(), GroupConfig.named(name)));
+        }
+        return missing.isEmpty() || (mayCreate() && hasRoomFor(missing.size())) ? missing : List.of();
     }
 
     /// Gives each group its retry topic, if this node leads and the topic is not there. To be done before the

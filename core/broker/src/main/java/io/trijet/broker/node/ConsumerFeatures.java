@@ -8,6 +8,7 @@ import io.trijet.broker.group.ClientPushes;
 import io.trijet.broker.group.ClientQueries;
 import io.trijet.broker.group.ConsumerOffsets;
 import io.trijet.broker.group.GroupAdministration;
+import io.trijet.broker.group.GroupCreator;
 import io.trijet.broker.group.GroupProgress;
 import io.trijet.broker.group.GroupStarts;
 import io.trijet.broker.group.HeartbeatHandler;
@@ -82,7 +83,16 @@ final class ConsumerFeatures {
         return List.of(
                 others,
                 new HeartbeatHandler(
-                        context, new HeartbeatHandler.Clients(registry, known, memberships), others, groups, pushes),
+                        context,
+                        new HeartbeatHandler.Clients(registry, known, memberships),
+                        others,
+                        new GroupCreator(
+                                context,
+                                groups,
+                                services.leadership(),
+                                node.requests().router(),
+                                node.cluster().level()),
+                        pushes),
                 new RelayedRequests(context, node.requests().router(), registry, pushes),
                 new ProducerChecks(context, node.clients().producers(), registry, far, pushes),
                 new Assignments(

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.group;
+
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.leader.ShardLeadership;
+import io.trijet.shard.route.RequestRouter;
+import java.util.Collection;
+import java.util.List;
+
+/// Creates the groups of a consumer that registers, at whichever node it does: a version 5 client, or one behind a load
+/// balancer, may never talk to the leader. Owned by the first shard's lane.
+public record GroupCreator(
+        ShardContext context,
+        SubscriptionGroups groups,
+        ShardLeadership leadership,
+        RequestRouter router,
+        FeatureLevel level) {
+    /// `whenDone` runs on the lane, whatever the outcome: the next heartbeat tries again. Without a leader it runs at
+    /// once, because registering needs none. A leader of an earlier version would reset the settings of a group
+    /// that exists, so it is not asked.
+    void createMissing(Collection<String> names, Runnable whenDone) {
+        boolean isElsewhere = !leadership.isHere() && leadership.leader().isPresent();
+        var missing = isElsewhere && level.current() >= FeatureLevel.SESSIONS
+                ? groups.missing(names)
+                : List.<GroupConfig>of();
+        if (missing.isEmpty()) {
+            groups.createMissing(names, whenDone);
+            return;
+        }
+        var body = JsonObject.builder()
+                .put(
+                        "groupConfigList",
+                        missing,
+                        group -> GroupConfig.named(group.name()).toJson())
+                .build();
+        var question = RequestRouter.question(
+                RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP_LIST,
+                Fields.of("trijetIfMissing", "true"),
+                Json.writeBytes(body));
+        router.ask(context.number(), question, context.config().own().broker(), context.lane(), _ -> whenDone.run());
+    }
+}
