@@ -2,45 +2,49 @@
 package io.trijet.shard.forward;
 
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 
 /// Detects duplicate requests of one other member: the network may repeat them, and a repeated send must not
 /// be stored twice.
 ///
-/// Ids of one process count up from 0. An id `WINDOW` behind the newest counts as seen. A new process replaces
-/// the previous one, whose late requests are refused because its clients are gone.
+/// Ids of one process count up from 0. An id `WINDOW` behind the newest counts as seen. Each of the member's last
+/// few processes has a window of its own: a late request of a dead one may be the first that comes of it, so the order
+/// of arrival does not tell which one lives.
 final class SeenRequests {
     static final int WINDOW = 65_536;
+    private static final int MOST_PROCESSES = 3;
 
-    private final BitSet seen = new BitSet(WINDOW);
-    private long boot;
-    private long olderBoot;
-    private long newest = -1;
+    /// By `boot`, the one that was heard last at the end.
+    private final LinkedHashMap<Long, Window> windows = new LinkedHashMap<>(4, 1, true);
 
     /// True at the first call for each request.
-    boolean isNew(long ofBoot, long id) {
-        if (id < 0 || (ofBoot == olderBoot && ofBoot != boot)) return false;
-        if (ofBoot != boot) begin(ofBoot);
-        if (id > newest) {
-            forget(newest + 1, id);
-            newest = id;
-        } else if (id <= newest - WINDOW || seen.get(slot(id))) {
-            return false;
+    boolean isNew(long boot, long id) {
+        if (id < 0) return false;
+        var window = windows.computeIfAbsent(boot, _ -> new Window());
+        if (windows.size() > MOST_PROCESSES) windows.pollFirstEntry();
+        return window.isNew(id);
+    }
+
+    private static final class Window {
+        private final BitSet seen = new BitSet(WINDOW);
+        private long newest = -1;
+
+        boolean isNew(long id) {
+            if (id > newest) {
+                forget(newest + 1, id);
+                newest = id;
+            } else if (id <= newest - WINDOW || seen.get(slot(id))) {
+                return false;
+            }
+            seen.set(slot(id));
+            return true;
         }
-        seen.set(slot(id));
-        return true;
-    }
 
-    private void begin(long ofBoot) {
-        olderBoot = boot;
-        boot = ofBoot;
-        newest = -1;
-        seen.clear();
-    }
-
-    /// The slots of the ids from `first` to `last` are free again.
-    private void forget(long first, long last) {
-        if (last - first >= WINDOW) seen.clear();
-        else for (long id = first; id <= last; id++) seen.clear(slot(id));
+        /// The slots of the ids from `first` to `last` are free again.
+        private void forget(long first, long last) {
+            if (last - first >= WINDOW) seen.clear();
+            else for (long id = first; id <= last; id++) seen.clear(slot(id));
+        }
     }
 
     private static int slot(long id) {

@@ -29,11 +29,21 @@ class SeenRequestsTest {
     }
 
     @Test
-    void another_process_counts_anew_and_the_one_before_it_is_heard_no_more() {
+    void another_process_counts_anew() {
         assertThat(seen.isNew(7, 0)).isTrue();
         assertThat(seen.isNew(8, 0)).isTrue();
-        assertThat(seen.isNew(7, 1)).isFalse();
+        assertThat(seen.isNew(7, 0)).isFalse();
         assertThat(seen.isNew(8, 0)).isFalse();
         assertThat(seen.isNew(8, 1)).isTrue();
+    }
+
+    /// Else every request that the living process forwards would be dropped for good.
+    @Test
+    void late_requests_of_dead_processes_do_not_silence_the_living_one() {
+        for (int id = 0; id < 10; id++) {
+            assertThat(seen.isNew(8, id)).isTrue();
+            seen.isNew(100 + id, 0);
+            assertThat(seen.isNew(8, id)).isFalse();
+        }
     }
 }
