@@ -9,6 +9,14 @@ public record ReplyFormat(HeaderEncoding encoding, Language language, int versio
     /// Java clients since 4.1.0 read binary answers to JSON requests.
     private static final int FIRST_BINARY_VERSION = 232;
 
+    /// Clients from 5.3.2 on.
+    private static final int FIRST_GO_AWAY_VERSION = 476;
+
+    /// Whether the sender takes `GO_AWAY` for "connect again, and repeat it".
+    public boolean knowsGoAway() {
+        return version >= FIRST_GO_AWAY_VERSION;
+    }
+
     /// The same for a sender who waits for the answer.
     public ReplyFormat twoWay() {
         return isOneWay ? new ReplyFormat(encoding, language, version, opaque, false) : this;

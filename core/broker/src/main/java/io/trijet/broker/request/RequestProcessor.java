@@ -36,9 +36,6 @@ import java.util.function.Consumer;
 /// Owned by the shard's lane. Until the shard may serve, requests that any replica could answer are turned
 /// away by closing their connection: clients go elsewhere at once.
 public final class RequestProcessor {
-    /// Clients of before this version do not know what `GO_AWAY` means.
-    private static final int GOES_AWAY_FROM_VERSION = 476;
-
     /// Destinations of a request that is not served here: a leader that can be reached,
     /// or the room of those that wait for one.
     public record Elsewhere(Forwarder forwarder, FailureDetector detector, PendingRoom parked) {}
@@ -171,7 +168,7 @@ public final class RequestProcessor {
     /// Nothing of it was done. A client whose node leaves is told to go elsewhere while it is still there: a
     /// connection that is closed takes the calls with it that wait for their answers.
     private void turnAway(ArrivedRequest request) {
-        boolean isTold = isLeaving && !request.isForwarded() && request.format().version() >= GOES_AWAY_FROM_VERSION;
+        boolean isTold = isLeaving && !request.isForwarded() && request.format().knowsGoAway();
         if (isTold) {
             meter.add(BrokerMetric.CLIENTS_SENT_AWAY, 1);
             request.refuse(ResponseCode.GO_AWAY, "the node is leaving; ask another one");

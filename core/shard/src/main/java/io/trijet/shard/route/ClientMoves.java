@@ -16,14 +16,14 @@ import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.leader.ShardLeaders;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
 /// Moves remoting clients to another node without a failed request. Any thread.
 ///
 /// Behind a load balancer a client keeps its connection wherever the lead goes. So this node answers one request with
 /// `GO_AWAY` instead of executing it; Java clients from 5.3.2 on connect again, and repeat it there. They give up at a
 /// second such answer, so a new connection is always served. A connection is known from its first heartbeat on:
 /// tools send none, and are left alone. See decision 87.
-import java.util.function.BooleanSupplier;
-
 public final class ClientMoves {
     /// Time for the load balancer to learn that this node is to be avoided, if a client has come back.
     static final long AVOIDED_NANOS = 2_000_000_000L;
@@ -33,8 +33,6 @@ public final class ClientMoves {
 
     /// The client does not close the connection that it has left. This is longer than any of its polls there.
     static final long LINGER_NANOS = 45_000_000_000L;
-
-    private static final int VERSION_5_3_1 = 475;
 
     /// Every client names it, also one that only consumes.
     private static final String INNER_PRODUCER = "CLIENT_INNER_PRODUCER";
@@ -95,7 +93,7 @@ public final class ClientMoves {
     }
 
     private static boolean canMove(Frame frame) {
-        return frame.language() == Language.JAVA && frame.version() > VERSION_5_3_1;
+        return frame.language() == Language.JAVA && frame.replyFormat().knowsGoAway();
     }
 
     /// That is not urgent, so it waits for a request whose failure no application would notice.
