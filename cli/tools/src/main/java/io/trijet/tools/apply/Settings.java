@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
+import io.trijet.protocol.Attributes;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.NamedConfig;
@@ -32,7 +33,7 @@ record Settings<C extends NamedConfig<C>>(
             "topic",
             name -> TopicConfig.of(name, 0, Permission.READ_WRITE),
             Map.of("queues", "8"),
-            TopicConfig::isFifo,
+            topic -> topic.isFifo() || "PRIORITY".equals(topic.attributes().get(TYPE)),
             List.<Setting<TopicConfig>>of(
                     new Setting<>(
                             "queues",
@@ -50,7 +51,7 @@ record Settings<C extends NamedConfig<C>>(
                             "type",
                             Values.oneOf("NORMAL", "FIFO", "DELAY", "TRANSACTION", "PRIORITY", "MIXED", UNTYPED),
                             topic -> topic.attributes().getOrDefault(TYPE, UNTYPED),
-                            (topic, type) -> topic.withAttributes(attribute(topic, TYPE, type))),
+                            (topic, type) -> topic.withAttributes(attribute(topic.attributes(), TYPE, type))),
                     new Setting<>(
                             "permission",
                             Values.oneOf("read-write", "read", "write", "none"),
@@ -94,15 +95,26 @@ record Settings<C extends NamedConfig<C>>(
                             "retry-queues",
                             Values.count(0, 64),
                             group -> Integer.toString(group.retryQueues()),
-                            (group, count) -> group.with(one("retryQueueNums", count)))));
+                            (group, count) -> group.with(one("retryQueueNums", count))),
+                    new Setting<>(
+                            "retry-delays",
+                            new Values("durations, as 1s,10s,5m, or default", RetryDelays::canonical),
+                            RetryDelays::of,
+                            RetryDelays::with),
+                    new Setting<>(
+                            "priority-factor",
+                            Values.count(0, 100),
+                            group -> group.attributes().getOrDefault(Attributes.PRIORITY_FACTOR, "100"),
+                            (group, percent) -> group.withAttributes(
+                                    attribute(group.attributes(), Attributes.PRIORITY_FACTOR, percent)))));
 
     /// One member that changes. Numbers and truth values are read from texts, too.
     static JsonObject one(String member, String value) {
         return JsonObject.builder().put(member, value).build();
     }
 
-    private static TreeMap<String, String> attribute(TopicConfig topic, String name, String value) {
-        var attributes = new TreeMap<>(topic.attributes());
+    private static TreeMap<String, String> attribute(Map<String, String> before, String name, String value) {
+        var attributes = new TreeMap<>(before);
         attributes.put(name, value);
         return attributes;
     }

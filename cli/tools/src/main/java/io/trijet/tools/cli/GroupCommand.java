@@ -2,13 +2,9 @@
 package io.trijet.tools.cli;
 
 import io.trijet.protocol.body.GroupConfig;
-import io.trijet.protocol.body.GroupRetryPolicy;
 import io.trijet.protocol.json.JsonObject;
-import io.trijet.protocol.json.MalformedJsonException;
-import io.trijet.protocol.text.Units;
-import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.apply.RetryDelays;
 import io.trijet.tools.exit.Failure;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +24,8 @@ public final class GroupCommand {
     private static final String GROUP = "GROUP";
 
     /// One group, as it is shown.
-    record Row(String group, boolean consumes, boolean broadcasts, boolean orderly, int maxRetries) {}
+    record Row(
+            String group, boolean consumes, boolean broadcasts, boolean orderly, int maxRetries, String retryDelays) {}
 
     @Command(description = "All groups with their settings.")
     int list(@Mixin BrokerContext context) throws Failure {
@@ -38,14 +35,20 @@ public final class GroupCommand {
                         group.consumeEnabled(),
                         group.broadcastEnabled(),
                         group.orderly(),
-                        group.maxRetries()))
+                        group.maxRetries(),
+                        RetryDelays.of(group)))
                 .sorted(Comparator.comparing(Row::group))
                 .toList();
         return context.list(
                 rows,
-                List.of(GROUP, "CONSUMES", "MAY BROADCAST", "ORDERLY", "MAX RETRIES"),
-                (table, row) ->
-                        table.row(row.group(), row.consumes(), row.broadcasts(), row.orderly(), row.maxRetries()));
+                List.of(GROUP, "CONSUMES", "MAY BROADCAST", "ORDERLY", "MAX RETRIES", "RETRY DELAYS"),
+                (table, row) -> table.row(
+                        row.group(),
+                        row.consumes(),
+                        row.broadcasts(),
+                        row.orderly(),
+                        row.maxRetries(),
+                        row.retryDelays()));
     }
 
     /// The settings that `create` can give a group.
@@ -59,35 +62,32 @@ public final class GroupCommand {
         @Option(
                 names = "--max-retries",
                 paramLabel = "COUNT",
-                description = "how often a failed message comes again before it is a dead letter")
+                description =
+                        "how often a failed message comes again before it is a dead letter; push consumers of the remoting protocol go by their own maxReconsumeTimes")
         private @Nullable Integer maxRetries;
 
         @Option(
                 names = "--retry-delays",
                 paramLabel = "TIME",
                 split = ",",
-                description = "the delay before each retry, such as 1s,10s,5m; the last one is repeated")
+                description =
+                        "the delay before each retry, such as 1s,10s,5m; the last one is repeated; default: as the cluster has it")
         private List<String> delays = new ArrayList<>();
 
-        JsonObject changes() throws Failure {
+        boolean isEmpty() {
+            return ordered == null && maxRetries == null && delays.isEmpty();
+        }
+
+        GroupConfig changed(GroupConfig group) throws Failure {
             var changes = JsonObject.builder();
             if (ordered != null) changes.put("consumeMessageOrderly", ordered.booleanValue());
             if (maxRetries != null) changes.put("retryMaxTimes", maxRetries.longValue());
-            if (!delays.isEmpty()) changes.put("groupRetryPolicy", policy());
-            return changes.build();
-        }
-
-        private JsonObject policy() throws Failure {
-            try {
-                return new GroupRetryPolicy.Customized(delays.stream()
-                                .map(Units::duration)
-                                .map(Duration::toMillis)
-                                .toList())
-                        .toJson();
-            } catch (MalformedJsonException | IllegalArgumentException e) {
-                throw new Failure(
-                        ExitCode.USAGE, String.valueOf(e.getMessage()), "write --retry-delays as 1s,10s,5m", e);
-            }
+            var changed = group.with(changes.build());
+            return delays.isEmpty()
+                    ? changed
+                    : Failure.checked(
+                            () -> RetryDelays.with(changed, String.join(",", delays)),
+                            "write --retry-delays as 1s,10s,5m");
         }
     }
 
@@ -96,13 +96,10 @@ public final class GroupCommand {
                     "Creates a group with default settings. With options, a group that exists keeps its other settings.")
     int create(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group, @Mixin GroupOptions options)
             throws Failure {
-        var changes = options.changes();
-        var known = changes.members().isEmpty()
-                ? List.<GroupConfig>of()
-                : context.admin().groups();
+        var fresh = options.changed(GroupConfig.named(group));
+        var known = options.isEmpty() ? List.<GroupConfig>of() : context.admin().groups();
         var before = known.stream().filter(each -> each.name().equals(group)).findFirst();
-        context.admin()
-                .createGroup(before.orElseGet(() -> GroupConfig.named(group)).with(changes));
+        context.admin().createGroup(before.isPresent() ? options.changed(before.get()) : fresh);
         return context.done(Map.of("created", group), "group " + group + " is there");
     }
 

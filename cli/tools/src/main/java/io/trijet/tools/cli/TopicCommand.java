@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -76,6 +77,27 @@ public final class TopicCommand {
         @Option(names = "--all-broker-names", description = EVERYWHERE)
         private boolean isEverywhere;
 
+        @Option(
+                names = "--broker-name",
+                paramLabel = "NAME",
+                description = "create or change it on this broker name alone")
+        private Optional<String> broker = Optional.empty();
+
+        @Option(
+                names = "--type",
+                paramLabel = "TYPE",
+                description = "what version 5 clients may send: ${COMPLETION-CANDIDATES} (default: all but priorities)")
+        private Optional<Type> type = Optional.empty();
+
+        enum Type {
+            NORMAL,
+            FIFO,
+            DELAY,
+            TRANSACTION,
+            PRIORITY,
+            MIXED
+        }
+
         /// The change of the topic's attributes.
         String attributes() throws Failure {
             var changes = new ArrayList<String>();
@@ -83,20 +105,36 @@ public final class TopicCommand {
                 changes.add(Failure.checked(() -> ReservedTime.change(retention.get()), "write --retention 30d"));
             if (size.isPresent())
                 changes.add(Failure.checked(() -> ReservedSize.change(size.get()), "write --retention-size 10GiB"));
+            type.ifPresent(kind -> changes.add("+" + TopicConfig.MESSAGE_TYPE + "=" + kind));
             return String.join(",", changes);
         }
 
-        TopicChange change(String topic, SortedMap<String, SortedMap<String, TopicConfig>> byBroker) {
+        TopicChange change(String topic, SortedMap<String, SortedMap<String, TopicConfig>> byBroker) throws Failure {
             var before = TopicAdmin.onEach(topic, byBroker);
             var model = before.isEmpty()
                     ? TopicConfig.of(topic, queues.orElse(NEW_QUEUES), Permission.READ_WRITE)
                     : before.firstEntry().getValue();
-            var after = new TreeMap<String, TopicConfig>();
-            for (var broker : before.isEmpty() || isEverywhere ? byBroker.keySet() : before.keySet()) {
-                var known = before.getOrDefault(broker, model);
-                after.put(broker, with(queues.map(known::withWriteQueues).orElse(known), retention, size));
+            var after = new TreeMap<>(before);
+            for (var name : brokers(before.keySet(), byBroker.keySet())) {
+                var known = before.getOrDefault(name, model);
+                after.put(name, typed(with(queues.map(known::withWriteQueues).orElse(known), retention, size)));
             }
             return new TopicChange(topic, before, after);
+        }
+
+        Set<String> brokers(Set<String> having, Set<String> all) throws Failure {
+            if (broker.isEmpty()) return having.isEmpty() || isEverywhere ? all : having;
+            if (all.contains(broker.get()) && !isEverywhere) return Set.of(broker.get());
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "--broker-name is one of " + all + ", without --all-broker-names",
+                    "trijet broker list shows them");
+        }
+
+        private TopicConfig typed(TopicConfig topic) {
+            var attributes = new TreeMap<>(topic.attributes());
+            type.ifPresent(kind -> attributes.put(TopicConfig.MESSAGE_TYPE, kind.name()));
+            return topic.withAttributes(attributes);
         }
     }
 
@@ -112,10 +150,12 @@ public final class TopicCommand {
         var change = wanted.change(topic, cluster.topicsByBroker());
         confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::tell);
         // In one step, because repeating an interrupted command would not add the other broker names.
-        if (change.before().isEmpty())
+        if (change.before().isEmpty() && wanted.broker.isEmpty())
             cluster.createMissingTopic(change.after().firstEntry().getValue());
         var admin = TopicAdmin.of(cluster);
-        for (var each : change.after().entrySet()) admin.put(each.getKey(), each.getValue(), attributes);
+        for (var each : change.after().entrySet())
+            if (wanted.broker.orElse(each.getKey()).equals(each.getKey()))
+                admin.put(each.getKey(), each.getValue(), attributes);
         var row = Row.of(change.after(), false);
         var readable = row.readQueues() > row.writeQueues() ? " (consumers read " + row.readQueues() + ")" : "";
         var kept = wanted.retention.map(time -> ", retention " + time).orElse("")

@@ -8,6 +8,7 @@ import io.trijet.protocol.Permission;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.GroupRetryPolicy;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.UserAccount;
 import io.trijet.protocol.body.UserInfo;
@@ -342,5 +343,23 @@ final class PlanTest {
                 .puts()
                 .get("broker-a");
         assertThat(made).containsExactlyInAnyOrderElementsOf(topics);
+    }
+
+    @Test
+    void a_groups_retry_delays_and_priority_factor_are_set_exported_and_taken_back() throws Exception {
+        var group = Settings.OF_GROUP.with(
+                Map.of("retry-delays", "1s,90s", "priority-factor", "30"), GroupConfig.named("g"));
+
+        assertThat(changes("groups: { g: { retry-delays: '1000ms, 1.5m', priority-factor: 30 } }", EMPTY, false))
+                .containsExactly("+ group g: retry-delays 1s,90s, priority-factor 30");
+        assertThat(group.retryPolicy()).contains(new GroupRetryPolicy.Customized(List.of(1_000L, 90_000L)));
+        assertThat(Settings.OF_GROUP.unusual(group))
+                .extracting(Change.Detail::after)
+                .containsExactly("1s,90s", "30");
+        assertThat(Settings.OF_GROUP
+                        .with(Map.of("retry-delays", "default"), group)
+                        .retryPolicy())
+                .isEmpty();
+        assertThatThrownBy(() -> file("groups: { g: { retry-delays: 13h } }")).hasMessageContaining("1s,10s,5m");
     }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -201,5 +202,22 @@ final class TopicCommandTest {
 
         assertThat(apply("topics: {}", "--prune", "--yes").code()).isEqualTo(ExitCode.DONE);
         assertThat(cluster.onEach).isEmpty();
+    }
+
+    /// Priorities are strict within one broker name only.
+    @Test
+    void a_priority_topic_is_created_on_one_broker_name_and_a_file_leaves_it_there() throws IOException {
+        assertThat(topic("create", "t", "--type", "PRIORITY", "--broker-name", "broker-b", "--queues", "4")
+                        .out())
+                .contains("on broker-b only");
+        apply("topics: { t: { queues: 4, type: PRIORITY } }");
+
+        assertThat(cluster.onEach).containsOnlyKeys("broker-b");
+        assertThat(cluster.onEach.values())
+                .extracting(TopicConfig::attributes)
+                .containsExactly(new TreeMap<>(Map.of("message.type", "PRIORITY")));
+        assertThat(cluster.run(new TopicCommand(), "create", "t", "--broker-name", "broker-x")
+                        .code())
+                .isEqualTo(ExitCode.USAGE);
     }
 }

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.apply;
+
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.GroupRetryPolicy;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.json.MalformedJsonException;
+import io.trijet.protocol.text.Units;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+/// A group's own retry delays as people write them: `1s,10s,5m`, or `default`. Pure.
+
+public final class RetryDelays {
+    private static final String DEFAULT = "default";
+
+    private RetryDelays() {}
+
+    public static String of(GroupConfig group) {
+        return group.retryPolicy().map(RetryDelays::text).orElse(DEFAULT);
+    }
+
+    /// Its one spelling; empty if it is no such list.
+    static Optional<String> canonical(String text) {
+        try {
+            return Optional.of(policy(text).map(RetryDelays::text).orElse(DEFAULT));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// An exponential policy stays one while its delays do. Throws `IllegalArgumentException` with what is wrong.
+    public static GroupConfig with(GroupConfig group, String text) {
+        var policy = policy(text);
+        if (policy.map(GroupRetryPolicy::delaysMillis)
+                .equals(group.retryPolicy().map(GroupRetryPolicy::delaysMillis))) return group;
+        var json = policy.map(GroupRetryPolicy::toJson)
+                .orElseGet(() -> JsonObject.builder().build());
+        return group.with(JsonObject.builder().put("groupRetryPolicy", json).build());
+    }
+
+    private static Optional<GroupRetryPolicy> policy(String text) {
+        if (text.strip().equalsIgnoreCase(DEFAULT)) return Optional.empty();
+        try {
+            return Optional.of(new GroupRetryPolicy.Customized(
+                    Stream.of(text.split(",", -1)).map(Units.MILLIS::parse).toList()));
+        } catch (MalformedJsonException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    private static String text(GroupRetryPolicy policy) {
+        return policy.delaysMillis().stream().map(Units.MILLIS::format).collect(Collectors.joining(","));
+    }
+}
