@@ -78,9 +78,9 @@ public final class SendCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         if (topic.isEmpty() == file.isEmpty())
             throw new Failure(ExitCode.USAGE, "nothing to send, or two things", "give either --topic or --file");
-        Connections.parseNameServers(context.cluster().nameServers());
+        var nameServers = preferablyReachable();
         var producer = new DefaultMQProducer("trijet-cli", OwnCredentials.hook());
-        producer.setNamesrvAddr(context.cluster().nameServers());
+        producer.setNamesrvAddr(nameServers);
         producer.setMqClientApiTimeout(PATIENCE_MILLIS);
         producer.setSendMsgTimeout(PATIENCE_MILLIS);
         try {
@@ -98,6 +98,17 @@ public final class SendCommand implements Callable<Integer> {
                     ExitCode.UNREACHABLE, "the client does not start: " + e.getMessage(), "check --namesrv", e);
         } finally {
             producer.shutdown();
+        }
+    }
+
+    /// The client fails a message if the name server that it asks first is down. If all are, each message says so.
+    private String preferablyReachable() throws Failure {
+        var given = context.cluster().nameServers();
+        var addresses = Connections.parseNameServers(given);
+        try {
+            return addresses.size() == 1 ? given : ConsumeCommand.reachable(addresses);
+        } catch (Failure _) {
+            return given;
         }
     }
 
