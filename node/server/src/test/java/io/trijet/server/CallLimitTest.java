@@ -51,6 +51,8 @@ final class CallLimitTest {
         assertThat(beat(one).getCode()).isEqualTo(Code.OK);
 
         var other = node.connect("client");
+        // Calls that wait for a connection may be overtaken by later ones.
+        assertThat(beat(other).getCode()).isEqualTo(Code.OK);
         var second = stream(other);
         var third = stream(other);
         var refused = beat(other);
