@@ -14,9 +14,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /// The sources of a commit in a directory of their own, where its launcher builds them. Kept for later runs.
-record EarlierBuild(Path directory, String commit) {
+public record EarlierBuild(Path directory, String commit) {
     /// Of the checkout's repository, in the user's cache. `name` is whatever git understands.
-    static EarlierBuild of(Path checkout, String name) throws Failure, InterruptedException {
+    public static EarlierBuild of(Path checkout, String name) throws Failure, InterruptedException {
         return of(checkout, name, UserCache.directory().resolve("commits"));
     }
 

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.integration.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.harness.cluster.NodeCommand;
+import io.trijet.harness.earlier.EarlierBuild;
+import io.trijet.integration.client.GrpcClients;
+import io.trijet.integration.cluster.Programs;
+import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.traffic.GrpcTraffic;
+import io.trijet.integration.tree.SourceTree;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.rocketmq.client.apis.consumer.FilterExpression;
+import org.apache.rocketmq.client.apis.message.MessageView;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A cluster of the last released version gets this one, node by node, under official clients of version 5. Needs this
+/// repository's history; the released version is built once, which takes minutes.
+@Tag("long")
+final class GrpcUpgradeTest {
+    private static final String RELEASED = "4880c55b";
+
+    @TempDir
+    private Path directory;
+
+    /// The arguments of a JVM that runs a node of the released version.
+    private static Path released() throws Exception {
+        var sources = EarlierBuild.of(SourceTree.root(), RELEASED).directory();
+        assertThat(Programs.run(List.of(sources.resolve("trijet").toString(), "server", "--help")))
+                .startsWith("0 ");
+        try (var files = Files.find(sources.resolve(".trijet"), 2, (file, _) -> file.endsWith("server.args"))) {
+            return files.findFirst().orElseThrow();
+        }
+    }
+
+    @Test
+    void clients_do_not_notice_it_and_a_receipt_handle_outlives_it() throws Exception {
+        // Each start of a node reads this file anew.
+        var arguments = Files.copy(released(), directory.resolve("node.args"));
+        var present = Programs.node();
+        var command = new NodeCommand(present.java(), List.of("@" + arguments, "-XX:TieredStopAtLevel=1"));
+        try (var cluster = TestCluster.raft().startedBy(command).start();
+                var clients = new GrpcClients(cluster.plan().grpcEndpoints(), true)) {
+            cluster.createTopic("held", 1);
+            GrpcClients.awaitFirstSends(cluster.plan().grpcEndpoints(), "held");
+            var consumer = clients.simpleConsumer("holders", "held", FilterExpression.SUB_ALL);
+            var held = new ArrayList<MessageView>();
+            TestCluster.await("a message").until(() -> held.addAll(consumer.receive(1, Duration.ofHours(1))));
+
+            try (var traffic = GrpcTraffic.start(cluster)) {
+                traffic.awaitMore();
+                Files.copy(
+                        Path.of(present.jvmArguments().getFirst().substring(1)),
+                        arguments,
+                        StandardCopyOption.REPLACE_EXISTING);
+                for (var node : cluster.plan().nodes()) {
+                    assertThat(cluster.trijet("node", "drain", node.name())).startsWith("0 ");
+                    cluster.kill(node.name());
+                    cluster.bringBack();
+                    GrpcClients.awaitFirstSends(node.grpcAddress(), "held");
+                    traffic.awaitMore();
+                }
+                assertThat(cluster.get("n0", "/v1/replication")
+                                .path("featureLevel")
+                                .asInt())
+                        .isEqualTo(3);
+                assertThat(cluster.trijet("upgrade", "--finish")).startsWith("0 ");
+                traffic.awaitMore();
+                traffic.requireUndisturbed();
+            }
+
+            // A handle that is not valid any more throws.
+            consumer.changeInvisibleDuration(held.getFirst(), Duration.ofHours(1));
+            consumer.ack(held.getFirst());
+        }
+    }
+}
