@@ -176,3 +176,21 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations: {summary: "b refuses sends: more wait to become safe than it may hold"}
+  - interval: 1m
+    input_series:
+      - {series: 'trijet_replication_node_slow{instance="a"}', values: '0x70'}
+      - {series: 'trijet_replication_node_slow{instance="b"}', values: '2x70'}
+      - {series: 'trijet_replication_zones_relaxed{instance="a"}', values: '1x70'}
+      - {series: 'trijet_replication_zones_relaxed{instance="b"}', values: '0x70'}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: TrijetNodeSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: b}
+            exp_annotations: {summary: "b leads nothing: its network is much slower than the others'"}
+      - {eval_time: 50m, alertname: TrijetZonesRelaxed}
+      - eval_time: 65m
+        alertname: TrijetZonesRelaxed
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "a acknowledges messages that only one zone has"}

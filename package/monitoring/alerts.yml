@@ -70,6 +70,16 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "one in a hundred forces of the disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }}"}
+      - alert: TrijetNodeSlow
+        expr: trijet_replication_node_slow > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} leads nothing: its {{ if eq $value 1.0 }}disk{{ else if eq $value 2.0 }}network{{ else }}processor{{ end }} is much slower than the others'"}
+      - alert: TrijetZonesRelaxed
+        expr: trijet_replication_zones_relaxed > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} acknowledges messages that only one zone has"}
       - alert: TrijetArchiveFails
         expr: increase(trijet_server_archive_calls_failed_total[5m]) > 0
         for: 5m

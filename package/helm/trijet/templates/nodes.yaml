@@ -27,6 +27,12 @@ spec:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels: { app: {{ .Release.Name }} }
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: { app: {{ .Release.Name }} }
       initContainers:
         # The secret has to belong to the node's user alone.
         - name: secret
@@ -49,6 +55,10 @@ spec:
             - name: TRIJET_BROKER_HOST
               valueFrom:
                 fieldRef: { fieldPath: status.podIP }
+            # Kubernetes copies this label from the machine since 1.35; before that it is empty.
+            - name: TRIJET_ZONE
+              valueFrom:
+                fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" }
           ports:
             - { name: namesrv, containerPort: 9876 }
             - { name: broker, containerPort: 10911 }

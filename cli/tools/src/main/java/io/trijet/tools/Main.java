@@ -24,12 +24,13 @@ import io.trijet.tools.cli.TopicCommand;
 import io.trijet.tools.cli.UpgradeCommand;
 import io.trijet.tools.cli.UserCommand;
 import io.trijet.tools.cli.VerifyCommand;
+import io.trijet.tools.cli.ZoneCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
 /// The operator's command line: `trijet status`, `send`, `consume`, `promote`, `verify`, `leader`, `node`,
-/// `cluster`, `broker`, `balancer`, `upgrade`, `config`, `topic`, `group`, `message`, `mirror`, `user`, `acl`, `quota`,
-/// `apply`, `export` and `takeover`.
+/// `cluster`, `broker`, `balancer`, `zone`, `upgrade`, `config`, `topic`, `group`, `message`, `mirror`, `user`, `acl`,
+/// `quota`, `apply`, `export` and `takeover`.
 @Command(
         name = "trijet",
         mixinStandardHelpOptions = true,
@@ -46,6 +47,7 @@ import picocli.CommandLine.ScopeType;
             ClusterCommand.class,
             BrokerCommand.class,
             BalancerCommand.class,
+            ZoneCommand.class,
             UpgradeCommand.class,
             SettingsCommand.class,
             TopicCommand.class,

@@ -159,6 +159,7 @@ public final class BrokerNode implements AutoCloseable {
         admission.start();
         clock.start();
         detector.start();
+        if (config.electsLeaders()) parts.site().start();
         forwarder.start();
         replicas.start();
     }
@@ -342,7 +343,12 @@ public final class BrokerNode implements AutoCloseable {
     public List<String> warnings() {
         var troubles =
                 Stream.of(clock.trouble(), nodes.trouble(), newShards.trouble()).flatMap(Optional::stream);
-        return Stream.concat(troubles, cluster.retention().warnings().stream()).toList();
+        return Stream.of(
+                        troubles.toList(),
+                        cluster.retention().warnings(),
+                        parts.site().warnings())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /// An operator says that this node's wall clock is right. The reason why that is refused comes on a lane;

@@ -2,7 +2,6 @@
 package io.trijet.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// The default cluster behind a load balancer.
 
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
@@ -27,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/// The default cluster behind a load balancer.
 final class OneAddressTest {
     private static final List<String> NAMES = List.of("broker-a", "broker-b", "broker-c");
     private static final PublicAddress ADDRESS =

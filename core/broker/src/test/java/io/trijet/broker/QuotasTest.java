@@ -139,7 +139,8 @@ final class QuotasTest {
         long protectedByQuota = latencyBeside(16);
 
         assertThat(crowded).isGreaterThan(10 * alone);
-        assertThat(protectedByQuota).isLessThan(4 * alone);
+        // His message may still wait while one of hers is on the link.
+        assertThat(protectedByQuota).isLessThan(4 * alone + LARGE_BYTES * 1000L * MILLI / 5_000_000);
     }
 
     @Test

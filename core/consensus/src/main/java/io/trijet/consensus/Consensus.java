@@ -60,6 +60,7 @@ public final class Consensus {
             case Event.HeardTerm(int from, long term) -> voteHandler.learn(from, term);
             case Event.Acknowledged told -> onAcknowledged(told);
             case Event.Received(int from, boolean counts, var message) -> voteHandler.onMessage(from, counts, message);
+            case Event.Zones(var zones) -> onZones(zones);
             case Event.Transfer(int to) -> onTransfer(to);
             case Event.Read(long token) -> onRead(token);
             case Event.CommittedTo(long position) -> onCommittedTo(position);
@@ -75,6 +76,11 @@ public final class Consensus {
             case Candidate candidate -> candidate.onDeadline();
             case Leader leader -> leader.onDeadline();
         }
+    }
+
+    private void onZones(List<MemberSet> zones) {
+        member.requireTwoOf(zones);
+        if (member.roleState() instanceof Leader leader) leader.commit();
     }
 
     private void onOpened(long end) {

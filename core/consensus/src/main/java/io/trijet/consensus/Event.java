@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.consensus;
 
+import java.util.List;
 /// An input of the Raft state machine.
+
 public sealed interface Event {
     /// The time of `Consensus.deadlineNanos` has come. Harmless if too early.
     record DeadlinePassed() implements Event {}
@@ -42,6 +44,14 @@ public sealed interface Event {
     /// A message about elections. `counts`: the sender is a voter, its directory id is known. Other members'
     /// votes do not count, and they get none.
     record Received(int from, boolean counts, RaftMessage message) implements Event {}
+
+    /// The members of each zone, if what is committed must also be durable in two zones; none if it need not. That only
+    /// delays commits, so it may change at any time.
+    record Zones(List<MemberSet> zones) implements Event {
+        public Zones {
+            zones = List.copyOf(zones);
+        }
+    }
 
     /// Transfer the leadership to the member.
     record Transfer(int to) implements Event {}

@@ -59,8 +59,11 @@ final class Leader implements RoleState {
     }
 
     /// Counting commits only records of the current term; earlier ones are committed with them (Raft 5.4.2).
-    private void commit() {
+    void commit() {
         long reached = member.configuration().reached(positions, counting);
+        if (!member.zones().isEmpty())
+            reached =
+                    Math.min(reached, Quorum.reachedInTwo(positions, counting, member.configuration(), member.zones()));
         if (reached >= openedEnd && reached > member.committed()) member.commit(reached);
         confirmReads();
     }

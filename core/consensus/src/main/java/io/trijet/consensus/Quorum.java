@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.consensus;
 
+import java.util.List;
 /// Computes what a majority of a set of voters has reached. Pure; allocates nothing.
 ///
 /// The majority is always one of all voters; those that do not count now count as not having reached anything.
+
 final class Quorum {
     private Quorum() {}
 
@@ -25,6 +27,23 @@ final class Quorum {
             if (value > found && countOf(values, counting, voters, value) >= majority) found = value;
         }
         return found;
+    }
+
+    /// The highest value that voters of two of these zones have reached; `Long.MIN_VALUE` if those that count are all
+    /// in one.
+    static long reachedInTwo(long[] values, MemberSet counting, VotingConfiguration voters, List<MemberSet> zones) {
+        long first = Long.MIN_VALUE;
+        long second = Long.MIN_VALUE;
+        for (int z = 0; z < zones.size(); z++) {
+            var zone = zones.get(z);
+            long best = Long.MIN_VALUE;
+            for (int i = 0; i < zone.size(); i++)
+                if (counting.contains(zone.at(i)) && voters.contains(zone.at(i)))
+                    best = Math.max(best, values[zone.at(i)]);
+            second = Math.max(second, Math.min(first, best));
+            first = Math.max(first, best);
+        }
+        return second;
     }
 
     private static int countOf(long[] values, MemberSet counting, MemberSet voters, long least) {

@@ -21,6 +21,7 @@ final class RaftMember {
     private long nowNanos;
     private HardState hardState;
     private VotingConfiguration configuration;
+    private List<MemberSet> zones = List.of();
     private LogEnd last;
     /// The log has reached at least this position since it was last cut. Ahead of `last` while `last` is not
     /// up to date.
@@ -71,6 +72,11 @@ final class RaftMember {
 
     VotingConfiguration configuration() {
         return configuration;
+    }
+
+    /// Empty unless a commit needs two of them.
+    List<MemberSet> zones() {
+        return zones;
     }
 
     long nowNanos() {
@@ -183,6 +189,10 @@ final class RaftMember {
         configuration = newer;
         if (!couldCampaign && mayCampaign() && roleState instanceof Follower follower)
             follower.waitUntil(after(timeouts.election()));
+    }
+
+    void requireTwoOf(List<MemberSet> newer) {
+        zones = newer;
     }
 
     void persistedTo(long position) {

@@ -42,6 +42,9 @@ public final class FeatureLevel {
     /// Priorities, a group's own retry policy, and gRPC addresses that members report to each other.
     public static final int SESSIONS = 4;
 
+    /// The settings that say who leads.
+    public static final int SITES = 4;
+
     public static final int NEWEST = OWNERSHIP;
 
     private static final String FILE = "LEVEL";

@@ -73,6 +73,12 @@ public enum ReplicationMetric implements Metric {
             Kind.GAUGE,
             Unit.NANOS,
             "Time by the wall clock that nobody saw pass: messages are deleted so much later, until it is confirmed."),
+    NODE_SLOW(
+            Kind.GAUGE,
+            Unit.COUNT,
+            "Why this node is slow beside the others, and leads nothing: 1 disk, 2 network, 3 processor; else 0."),
+    JUDGED_SLOW(Unit.COUNT, "Times this node was judged slow."),
+    ZONES_RELAXED(Kind.GAUGE, Unit.COUNT, "1 while an operator has relaxed ack-zones = 2 on this node."),
     SUSPECTED(Unit.COUNT, "Times a member fell silent."),
     DECLARED_DOWN(Unit.COUNT, "Times a member was declared down."),
     ACK_ROUND_TRIP(Kind.HISTOGRAM, Unit.NANOS, "From shipping an append to its acknowledgement.");

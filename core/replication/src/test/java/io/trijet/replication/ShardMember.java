@@ -178,7 +178,8 @@ public final class ShardMember implements Replication.Listener, CheckpointSource
                 present(kept),
                 cluster.burden(id()),
                 level(),
-                cluster.wishes());
+                cluster.wishes(),
+                Sites.NONE);
         var opened = ReplicationFactory.open(cluster.mode, parts);
         replication = opened;
         watching.start();

@@ -6,6 +6,7 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
+import io.trijet.environment.NodeId;
 import io.trijet.shard.config.NodeConfig;
 
 /// Identity of one shard, and the environment and lane that it runs in.
@@ -20,6 +21,11 @@ public record ShardContext(NodeConfig config, String name, int number, Environme
     /// The address that messages and their ids name, at which tools ask for them.
     public Address storeHost() {
         return config.publicAddress().flatMap(one -> one.storeHostOf(number)).orElse(config.addressOf(number));
+    }
+
+    /// Whether the member is to have this shard's messages.
+    public boolean isKeptBy(NodeId member) {
+        return config.nodes().keeps(number, member);
     }
 
     public Clock clock() {

@@ -3,13 +3,13 @@ package io.trijet.config;
 
 import io.trijet.protocol.access.AddressRange;
 import io.trijet.shard.config.PublicAddress;
-/// Keys for a load balancer in front of the nodes. `docs/deploy.md` shows what for.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+/// Keys for a load balancer in front of the nodes. `docs/deploy.md` shows what for.
 final class BalancerKeys {
     private static final int HIGHEST_PORT = 65_535;
 

@@ -40,6 +40,6 @@ public record ChangedConfiguration(Configuration started) implements SettingsRea
     @Override
     public NodeConfig.Settings settings(
             NodeConfig.Settings first, Map<String, String> cluster, Map<String, String> node) {
-        return NodeSettings.withChanged(first, started.with(cluster, node));
+        return ConfiguredSettings.withChanged(first, started.with(cluster, node));
     }
 }

@@ -297,6 +297,7 @@ public final class Keys {
         return Stream.of(
                         ALL,
                         BalancerKeys.all(),
+                        SiteKeys.all(),
                         ArchiveKeys.all(),
                         RegistrationKeys.all(),
                         AccessKeys.all(),

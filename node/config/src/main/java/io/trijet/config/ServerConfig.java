@@ -176,7 +176,7 @@ public record ServerConfig(
                 known,
                 shards(values),
                 values.get(Keys.MODE),
-                new LiveSettings(NodeSettings.of(values, publicAddress), new ChangedConfiguration(values)),
+                new LiveSettings(ConfiguredSettings.of(values, publicAddress), new ChangedConfiguration(values)),
                 addresses);
     }
 
@@ -302,11 +302,11 @@ public record ServerConfig(
         return new RemotingLimits(
                 values.get(Keys.MAX_CONNECTIONS),
                 values.get(Keys.FILES_KEPT),
-                NodeSettings.size(values, Keys.FRAME_LIMIT),
+                ConfiguredSettings.size(values, Keys.FRAME_LIMIT),
                 values.get(Keys.UNFINISHED_LIMIT),
                 values.get(Keys.FRAME_DEADLINE),
                 values.get(Keys.IDLE_TIMEOUT),
-                NodeSettings.size(values, Keys.OUTBOUND_PAUSE),
+                ConfiguredSettings.size(values, Keys.OUTBOUND_PAUSE),
                 values.get(Keys.OUTBOUND_LIMIT),
                 values.get(Keys.STALLED_TIMEOUT),
                 values.get(Keys.OUTBOUND_TOTAL),

@@ -4,6 +4,7 @@ package io.trijet.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.replication.site.SiteSettings;
 import io.trijet.shard.config.Limit;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +25,7 @@ final class LiveKeysTest {
         var live = ServerConfig.of(started, "c").node().live();
         var now = live.reader().settings(live.now(), change, Map.of());
         var limits = Arrays.stream(Limit.values()).map(now.limits()::get).toList();
-        return List.of(limits, now.retention(), now.creation(), now.transactions(), now.delays());
+        return List.of(limits, now.retention(), now.creation(), now.transactions(), now.delays(), now.site());
     }
 
     private static Map<String, String> other(Key<?> key) {
@@ -82,5 +83,11 @@ final class LiveKeysTest {
                 .hasMessageContaining("data is read when a node starts");
         assertThatThrownBy(() -> LiveKeys.key("max-parked")).hasMessageContaining("restart the node");
         assertThatThrownBy(() -> LiveKeys.key("max-parkd")).hasMessageContaining("did you mean 'max-parked'?");
+    }
+
+    @Test
+    void the_keys_that_earlier_versions_do_not_know_are_named() {
+        assertThat(SiteKeys.all().stream().filter(Key::isLive).map(Key::name))
+                .containsExactlyElementsOf(SiteSettings.LIVE_KEYS);
     }
 }

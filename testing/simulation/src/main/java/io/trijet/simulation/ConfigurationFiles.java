@@ -38,17 +38,28 @@ final class ConfigurationFiles implements SettingsReader {
 
     private final World world;
     private final RunPlan plan;
+    private ZoneLayout zones;
     private final Map<NodeId, RandomGenerator> chances = new HashMap<>();
     private final Map<NodeId, Retention.Limits> files = new HashMap<>();
 
     ConfigurationFiles(World world, RunPlan plan) {
         this.world = world;
         this.plan = plan;
+        zones = ZoneLayout.draw(world, plan);
+    }
+
+    ZoneLayout zones() {
+        return zones;
+    }
+
+    /// For the processes that start from now on.
+    void zones(ZoneLayout other) {
+        zones = other;
     }
 
     /// The settings of a process that starts on this machine now.
     LiveSettings read(NodeId node) {
-        var common = common();
+        var common = common().with(zones.settingsOf(node));
         if (!plan.faults().contains(Fault.OTHER_FILES)) return new LiveSettings(common, this);
         var chance = chances.computeIfAbsent(node, _ -> world.random("file of " + node));
         if (!files.containsKey(node) || chance.nextBoolean())

@@ -80,7 +80,12 @@ enum Fault {
     /// Version 5 clients with the habits of each language.
     VERSION_5,
     /// Authentication is enforced, and strangers try to use what version 5 clients use.
-    USERS;
+    USERS,
+    /// The disk of a machine, or what it says to the other members, is slow for many seconds.
+    SLOW,
+    /// The nodes are in two or three zones, of which one goes dark now and then. In some runs one is preferred to lead,
+    /// or acknowledgements need two.
+    ZONES;
 
     /// True if the damage is only found by the scrubber or a reader.
     boolean isLatent() {
@@ -94,7 +99,8 @@ enum Fault {
                 || this == ADD_SHARD
                 || this == SECOND_CLUSTER
                 || this == VERSION_5
-                || this == USERS;
+                || this == USERS
+                || this == ZONES;
     }
 
     /// True if it only matters where retention deletes within seconds.
@@ -115,8 +121,9 @@ enum Fault {
         return switch (this) {
             case OLD_COPY, ROT, ROT_LIVE, STALE_SECTOR, MISDIRECTED_WRITE, UNREADABLE_SECTOR ->
                 (mode == ReplicationMode.SYNC || mode == ReplicationMode.RAFT) && keepsPages;
-            case WIPE, CHANGE_VOTERS, ADD_SHARD, VERSION_5, USERS -> mode == ReplicationMode.RAFT && keepsPages;
+            case WIPE, CHANGE_VOTERS, ADD_SHARD, VERSION_5, USERS, ZONES -> mode == ReplicationMode.RAFT && keepsPages;
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
+            case SLOW -> mode == ReplicationMode.RAFT;
             case CUT, ISOLATE, RESET, STAY_AWAY, OLD_CONFIG, PROMOTE -> mode != ReplicationMode.SINGLE;
             case KILL,
                     LEAVE,

@@ -51,6 +51,8 @@ final class FaultSchedule extends FaultSource {
             case BLACKOUT -> machines.cutPowerOf(cluster.members());
             case CRASH_IN_CALL -> machines.crashInCall(member);
             case PAUSE -> machines.pause(member);
+            case SLOW -> new SlowMachines(this).strike(member);
+            case ZONES -> network.darken(cluster.zones().of(member.id()));
             case STARVE -> machines.starve(member);
             case OLD_CONFIG -> machines.startWithOldConfig(member);
             case CUT -> network.cut(member.id(), any().id());

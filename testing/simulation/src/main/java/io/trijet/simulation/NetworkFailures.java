@@ -34,6 +34,20 @@ final class NetworkFailures extends FaultSource {
         world.after(upTo(8_000), () -> others.forEach(other -> cluster.network().heal(member.id(), other)));
     }
 
+    /// Its nodes hear each other, and no other member.
+    void darken(String zone) {
+        met(Situation.ZONE_DARK);
+        long over = upTo(6_000);
+        for (var dark : cluster.members()) {
+            for (var other : cluster.members()) {
+                if (!cluster.zones().of(dark.id()).equals(zone)
+                        || cluster.zones().of(other.id()).equals(zone)) continue;
+                cluster.network().cut(dark.id(), other.id());
+                world.after(over, () -> cluster.network().heal(dark.id(), other.id()));
+            }
+        }
+    }
+
     void reset(NodeId one, NodeId other) {
         if (one.equals(other)) return;
         met(Situation.CONNECTION_RESET);

@@ -204,6 +204,7 @@ record RunPlan(
         if (world.random("backups").nextBoolean()) chosen.remove(Fault.BACKUP);
         if (world.random("second").nextBoolean()) chosen.remove(Fault.SECOND_CLUSTER);
         if (world.random("version 5").nextBoolean()) chosen.remove(Fault.VERSION_5);
+        if (world.random("zones").nextBoolean()) chosen.remove(Fault.ZONES);
         for (var fault : choice.with()) if (fault.fits(mode, flush)) chosen.add(fault);
         if (choice.with().stream().anyMatch(Fault::needsNewVersion)) chosen.remove(Fault.UPGRADE);
         chosen.removeAll(choice.without());

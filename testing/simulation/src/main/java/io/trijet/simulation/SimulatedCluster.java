@@ -146,6 +146,15 @@ final class SimulatedCluster {
     }
 
     /// Those that the cluster was formed with.
+    ZoneLayout zones() {
+        return files.zones();
+    }
+
+    /// Before the nodes start.
+    void zones(ZoneLayout layout) {
+        files.zones(layout);
+    }
+
     List<String> initialShards() {
         return SHARDS.subList(0, plan.initialShards());
     }

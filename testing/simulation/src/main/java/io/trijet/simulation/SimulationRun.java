@@ -115,6 +115,7 @@ final class SimulationRun {
         version5.start();
         cluster.wearOut();
         new InvariantWatcher(cluster, growth, () -> !promise().readsAreStable(), this::violated).start();
+        new TwoZoneWatcher(cluster, this::violated).start();
         load.start();
         faults.start();
         upgrade.start();

@@ -25,6 +25,11 @@ enum Situation {
     PROCESS_ENDED_BY_ITSELF,
     PAUSED,
     STARVED,
+    SLOWED(In.RAFT),
+    JUDGED_SLOW(In.RAFT, ReplicationMetric.JUDGED_SLOW),
+    ZONE_DARK(In.RAFT),
+    /// What a leader made safe was seen in two zones.
+    SAFE_IN_TWO_ZONES(In.RAFT),
     LINK_CUT(In.REPLICATED),
     ONE_WAY_CUT(In.REPLICATED),
     ISOLATED(In.REPLICATED),

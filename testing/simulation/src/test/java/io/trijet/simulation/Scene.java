@@ -68,6 +68,14 @@ final class Scene {
         return scene;
     }
 
+    /// The same in `raft`, with the nodes in these zones.
+    static Scene inZones(int nodes, ZoneLayout zones) {
+        var scene = new Scene(ReplicationMode.RAFT, nodes, 1, 64 * 1024, RetentionPlan.EVERYTHING, false);
+        scene.cluster.zones(zones);
+        scene.form();
+        return scene;
+    }
+
     /// One node with three shards, and so many machines in all that may be added.
     static Scene growing(int nodes) {
         var scene = new Scene(ReplicationMode.RAFT, nodes, 1, 64 * 1024, RetentionPlan.EVERYTHING, true);

@@ -21,6 +21,8 @@ public final class DiskFaults {
     private long misdirectedBytes;
     private long stalledUntilNanos;
     private long hungUntilNanos;
+    private long slowUntilNanos;
+    private long slowerNanos;
     private long crashAtCall = Long.MAX_VALUE;
     private Runnable howToCrash = () -> {};
     private final Runnable whenStallMoved;
@@ -59,6 +61,16 @@ public final class DiskFaults {
         misdirectedBytes = bytes;
     }
 
+    /// A force that begins before the world's time `nanos` takes `longerNanos` more.
+    public void slowUntil(long nanos, long longerNanos) {
+        slowUntilNanos = nanos;
+        slowerNanos = longerNanos;
+    }
+
+    long slowerNanos(long nowNanos) {
+        return nowNanos < slowUntilNanos ? slowerNanos : 0;
+    }
+
     /// No force ends before the world's time `nanos`. A blocking force keeps its lane busy until then.
     public void stallUntil(long nanos) {
         stalledUntilNanos = nanos;
@@ -83,6 +95,7 @@ public final class DiskFaults {
     public void clear() {
         forcesToFail = writesToFail = readsToFail = writesToLose = writesToMisdirect = 0;
         crashAtCall = Long.MAX_VALUE;
+        slowUntilNanos = 0;
         hangUntil(0);
     }
 

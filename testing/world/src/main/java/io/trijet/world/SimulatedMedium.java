@@ -135,7 +135,7 @@ final class SimulatedMedium {
         long took = minForceNanos + latency.nextLong(Math.max(1, maxForceNanos - minForceNanos));
         // One in fifty is slow, as on real disks.
         if (minForceNanos < maxForceNanos && latency.nextInt(50) == 0) took *= 10;
-        return world.nanos() + took;
+        return world.nanos() + took + faults.slowerNanos(world.nanos());
     }
 
     /// Blocks until the force ends.

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Account that a node gives of itself and its broker names: the answer of `GET /v1/replication`. `unready` says
 /// why clients should not go there, `refusals` what it does not take all the same, and `warnings` what an operator
-/// should look at.
+/// should look at. Nodes before feature level 4 tell no `zones`.
 public record NodeAccount(
         String doors,
         Optional<String> shutBecause,
@@ -22,12 +22,17 @@ public record NodeAccount(
         List<String> warnings,
         int featureLevel,
         int newestFeatureLevel,
-        List<GroupAccount> groups) {
+        List<GroupAccount> groups,
+        Optional<ZoneAccount> zones) {
     /// Nodes of version 0.1.0 do not tell their levels: they know the first.
     public NodeAccount {
         featureLevel = Math.max(1, featureLevel);
         newestFeatureLevel = Math.max(1, newestFeatureLevel);
     }
+
+    /// `ofNodes` has the members whose zone this node knows. `ackZones` is its key, which an operator may have
+    /// `relaxed`.
+    public record ZoneAccount(Map<String, String> ofNodes, int ackZones, boolean relaxed) {}
 
     /// One group, as the node knows it. Ends are positions of its log.
     public record GroupAccount(

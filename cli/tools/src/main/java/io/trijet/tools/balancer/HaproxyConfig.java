@@ -58,16 +58,21 @@ public record HaproxyConfig(List<BalancerTargets> nodes, String bind, Optional<S
         return text.toString();
     }
 
+    /// What keeps clients from using it yet.
+    public Optional<String> warning() {
+        var hosts = nodes.stream().map(BalancerTargets::publicHost).distinct().toList();
+        if (hosts.size() == 1 && !hosts.contains("")) return Optional.empty();
+        return Optional.of(
+                "routes do not all lead to one load balancer yet: once it runs, give every node the same public-host");
+    }
+
     private void check() {
         var first = nodes.getFirst();
         for (var node : nodes) {
-            if (node.publicHost().isEmpty())
-                throw new IllegalArgumentException(
-                        node.node() + " has no public-host, so its routes would lead clients past the load balancer");
-            if (!node.publicHost().equals(first.publicHost())
-                    || !differingPorts(first, node).isEmpty())
-                throw new IllegalArgumentException(
-                        first.node() + " and " + node.node() + " differ in public-host or public-ports");
+
+            if (!differingPorts(first, node).isEmpty())
+                throw new IllegalArgumentException(first.node() + " and " + node.node()
+                        + " tell clients different ports: give all nodes public-host and the same public-ports");
             if (isLoopback(node.http()) && !node.ports().stream().allMatch(port -> isLoopback("//" + port.target())))
                 throw new IllegalArgumentException(node.node() + " answers health checks at " + node.http()
                         + " only: set its http-listen to 0.0.0.0:PORT");

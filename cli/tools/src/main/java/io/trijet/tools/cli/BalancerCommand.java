@@ -6,7 +6,6 @@ import io.trijet.tools.balancer.HaproxyConfig;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
-/// `trijet balancer`: the configuration of HAProxy for this cluster.
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,12 +14,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+/// `trijet balancer`: the configuration of HAProxy for this cluster.
 @Command(
         name = "balancer",
         header = "Print the configuration of HAProxy for this cluster",
         description = {
             "Asks every node for its ports, and prints a haproxy.cfg that gives clients one address for the cluster.",
-            "The nodes need the key public-host. Ports for later broker names are included; run it again when nodes come or go."
+            "Once it runs, the nodes need the key public-host. Ports for later broker names are included; run it again when nodes come or go."
         })
 public final class BalancerCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -47,7 +47,9 @@ public final class BalancerCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         var nodes = targets(context.nodes());
         try {
-            var text = new HaproxyConfig(nodes, bind, source).text();
+            var configuration = new HaproxyConfig(nodes, bind, source);
+            var text = configuration.text();
+            configuration.warning().ifPresent(context.output::tell);
             return context.done(new Outcome(text), text.stripTrailing());
         } catch (IllegalArgumentException e) {
             throw new Failure(

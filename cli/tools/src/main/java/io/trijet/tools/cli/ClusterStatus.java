@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Status of the cluster, put together from what each node says of itself.
-/// Immutable; as JSON it is the answer of `trijet status -o json`.
+/// Immutable; as JSON it is the answer of `trijet status -o json`. `unasked` are members whose HTTP address is
+/// not known.
 record ClusterStatus(
         String mode,
         List<Node> nodes,
@@ -27,7 +29,9 @@ record ClusterStatus(
         List<String> troubles,
         int featureLevel,
         boolean upgradeFinished,
-        FailureTolerance tolerance) {
+        FailureTolerance tolerance,
+        ZoneTolerance zones,
+        List<String> unasked) {
     /// One node. `process` is what the lab says of its process, or whether it answered; `http` is a URL.
     record Node(String node, String process, String http) {}
 
@@ -74,6 +78,17 @@ record ClusterStatus(
         var groups = names.stream().map(name -> group(name, answers)).toList();
         var seen = mode.isEmpty() ? groups.stream().map(Group::mode).findFirst().orElse("") : mode;
         int level = highest(answers, NodeAccount::featureLevel);
+        // Only a leader knows which replicas are in sync.
+        boolean isKnown = !groups.isEmpty()
+                && groups.stream()
+                        .allMatch(group -> group.mode().equals("raft")
+                                && answers.stream()
+                                        .anyMatch(answer -> answer.group(group.group())
+                                                .filter(GroupAccount::leads)
+                                                .isPresent()));
+        var zones = answers.stream()
+                .flatMap(answer -> answer.replication().flatMap(NodeAccount::zones).stream())
+                .toList();
         return new ClusterStatus(
                 seen,
                 answers.stream().map(Answer::node).toList(),
@@ -83,7 +98,19 @@ record ClusterStatus(
                 troubles(answers),
                 level,
                 level == highest(answers, NodeAccount::newestFeatureLevel),
-                FailureTolerance.of(groups));
+                FailureTolerance.of(groups, isKnown),
+                ZoneTolerance.of(groups, zones, isKnown),
+                unasked(answers));
+    }
+
+    private static List<String> unasked(List<Answer> answers) {
+        var members = answers.stream()
+                .flatMap(answer -> answer.groups().stream())
+                .flatMap(account -> account.replicas().stream())
+                .map(ReplicaAccount::node)
+                .collect(Collectors.toCollection(TreeSet::new));
+        answers.forEach(answer -> members.remove(answer.node().node()));
+        return List.copyOf(members);
     }
 
     private static int highest(List<Answer> answers, ToIntFunction<NodeAccount> level) {
@@ -123,6 +150,11 @@ record ClusterStatus(
             for (var account : answer.groups())
                 if (!account.trouble().isEmpty())
                     sentences.add(answer.node().node() + " in " + account.group() + ": " + account.trouble());
+        var ackZones = answers.stream()
+                .flatMap(answer -> answer.replication().flatMap(NodeAccount::zones).stream())
+                .map(NodeAccount.ZoneAccount::ackZones);
+        if (ackZones.distinct().count() > 1)
+            sentences.add("nodes differ in ack-zones, and each leader uses its own value");
         return sentences;
     }
 
@@ -207,10 +239,12 @@ record ClusterStatus(
         for (var group : groups) {
             text.append(sentence(group)).append('\n').append(table(group)).append('\n');
         }
-        var table = new TextTable("NODE", "PROCESS", "HTTP");
-        for (var node : nodes) table.row(node.node(), node.process(), node.http());
-        text.append(table);
+        text.append(nodeTable());
+        if (!unasked.isEmpty())
+            text.append(
+                    "not asked: " + String.join(", ", unasked) + "; name all nodes with --node-urls or --namesrv\n");
         if (!tolerance.toText().isEmpty()) text.append(tolerance.toText()).append('\n');
+        zones.toText().forEach(sentence -> text.append(sentence).append('\n'));
         damage.forEach(sentence -> text.append(sentence).append('\n'));
         troubles.forEach(sentence -> text.append(sentence).append('\n'));
         if (!upgradeFinished)
@@ -218,6 +252,22 @@ record ClusterStatus(
                     .append(featureLevel)
                     .append(": an upgrade is not finished, see 'trijet upgrade'\n");
         return text.toString();
+    }
+
+    private TextTable nodeTable() {
+        boolean hasZones = !zones.ofNodes().isEmpty();
+        var table =
+                hasZones ? new TextTable("NODE", "PROCESS", "HTTP", "ZONE") : new TextTable("NODE", "PROCESS", "HTTP");
+        for (var node : nodes) {
+            if (hasZones)
+                table.row(
+                        node.node(),
+                        node.process(),
+                        node.http(),
+                        zones.ofNodes().getOrDefault(node.node(), "?"));
+            else table.row(node.node(), node.process(), node.http());
+        }
+        return table;
     }
 
     /// Groups down, nodes across.

@@ -11,12 +11,9 @@ import java.util.TreeSet;
 record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> endangered) {
     private static final FailureTolerance NONE = new FailureTolerance(0, List.of(), List.of());
 
-    static FailureTolerance of(List<Group> groups) {
-        boolean isElected = !groups.isEmpty()
-                && groups.stream()
-                        .allMatch(group ->
-                                group.mode().equals("raft") && !group.leader().isEmpty());
-        if (!isElected) return NONE;
+    /// `isKnown`: the leader of every group has answered.
+    static FailureTolerance of(List<Group> groups, boolean isKnown) {
+        if (!isKnown) return NONE;
         int least = Integer.MAX_VALUE;
         var needed = new TreeSet<String>();
         var endangered = new TreeSet<String>();
@@ -40,11 +37,11 @@ record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> enda
         return (int) inSync - (voters.size() / 2 + 1);
     }
 
-    private static List<Replica> voters(Group group) {
+    static List<Replica> voters(Group group) {
         return group.replicas().stream().filter(Replica::voter).toList();
     }
 
-    private static boolean counts(Replica voter) {
+    static boolean counts(Replica voter) {
         return voter.inSync() && !voter.role().equals("learner");
     }
 

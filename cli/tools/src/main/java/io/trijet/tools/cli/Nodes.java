@@ -142,13 +142,21 @@ record Nodes(Connections connections) {
 
     ClusterStatus status() throws Failure, InterruptedException {
         var lab = lab();
+        return ClusterStatus.of(lab.flatMap(LabCluster::mode).orElse(""), answers(lab));
+    }
+
+    /// What each node says of itself.
+    List<ClusterStatus.Answer> answers() throws Failure, InterruptedException {
+        return answers(lab());
+    }
+
+    private List<ClusterStatus.Answer> answers(Optional<LabCluster> lab) throws Failure, InterruptedException {
         var answers = new ArrayList<ClusterStatus.Answer>();
         for (var node : all(lab)) {
             var account = node.process().equals(SILENT) ? Optional.<NodeAccount>empty() : replication(node.http());
             answers.add(new ClusterStatus.Answer(node, account));
         }
-        var mode = lab.flatMap(LabCluster::mode).orElse("");
-        return ClusterStatus.of(mode, answers);
+        return answers;
     }
 
     /// Empty if the node does not answer, or not yet.

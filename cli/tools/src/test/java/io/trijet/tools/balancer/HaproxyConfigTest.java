@@ -33,12 +33,23 @@ final class HaproxyConfigTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', 10911, http://10.0.0.2:8071, mq2 has no public-host",
-        "other, 10911, http://10.0.0.2:8071, mq1 and mq2 differ",
-        "mq, 30001, http://10.0.0.2:8071, mq1 and mq2 differ",
+        "mq, 30001, http://10.0.0.2:8071, mq1 and mq2 tell clients different ports",
         "mq, 10911, http://127.0.0.1:8071, set its http-listen"
     })
     void nodes_that_it_could_not_serve_are_named(String publicHost, int publicPort, String http, String why) {
         assertThatThrownBy(() -> text(node(2, publicHost, publicPort, http))).hasMessageContaining(why);
+    }
+
+    @Test
+    void it_is_written_before_routes_name_it_and_says_so() {
+        var first = node(1, "mq", 10_911, "http://10.0.0.1:8071");
+
+        assertThat(new HaproxyConfig(List.of(first), "*", Optional.empty()).warning())
+                .isEmpty();
+        assertThat(new HaproxyConfig(List.of(first, node(2, "", 10_911, "http://10.0.0.2:8071")), "*", Optional.empty())
+                        .warning())
+                .get()
+                .asString()
+                .contains("public-host");
     }
 }

@@ -141,4 +141,19 @@ final class ClusterStatusTest {
         assertThat(group.path("replicas").get(1).path("lagBytes").asLong(0)).isEqualTo(10);
         assertThat(json.path("healthy").asBoolean(false)).isTrue();
     }
+
+    /// Only a leader knows which replicas are in sync.
+    @Test
+    void nothing_is_said_of_who_may_fail_without_elections_or_unless_the_leader_has_answered() {
+        var leader = account("leader", 1, "\"n0\"", 100, true);
+        var follower = account("follower", 1, "\"n0\"", 90, true).replace("sync", "raft");
+
+        assertThat(ClusterStatus.of("", List.of(answer("n0", leader))).toText()).doesNotContain("fail now");
+        assertThat(ClusterStatus.of("", List.of(answer("n1", follower))).toText())
+                .doesNotContain("fail now")
+                .contains("not asked: n0;");
+        assertThat(ClusterStatus.of("", List.of(answer("n0", leader.replace("sync", "raft"))))
+                        .toText())
+                .contains("n0, n1 must not fail now");
+    }
 }

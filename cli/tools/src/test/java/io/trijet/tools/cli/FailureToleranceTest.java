@@ -3,11 +3,13 @@ package io.trijet.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.api.answer.NodeAccount;
 import io.trijet.tools.cli.ClusterStatus.Group;
 import io.trijet.tools.cli.ClusterStatus.Replica;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,17 +38,35 @@ final class FailureToleranceTest {
         "+, +, 'n0 must not fail now: a, b would stop'",
     })
     void a_sentence_says_which_nodes_may_fail(String a, String b, String sentence) {
-        assertThat(FailureTolerance.of(List.of(group("a", a), group("b", b))).toText())
+        assertThat(FailureTolerance.of(List.of(group("a", a), group("b", b)), true)
+                        .toText())
                 .isEqualTo(sentence);
     }
 
+    private static ZoneTolerance zones(String inSync, String zones, int ackZones) {
+        var ofNodes = new TreeMap<String, String>();
+        for (int number = 0; number < zones.length(); number++)
+            if (zones.charAt(number) != '?') ofNodes.put("n" + number, zones.substring(number, number + 1));
+        return ZoneTolerance.of(
+                List.of(group("a", inSync)), List.of(new NodeAccount.ZoneAccount(ofNodes, ackZones, false)), true);
+    }
+
     @ParameterizedTest
-    @CsvSource({"sync, n0", "raft, ''"})
-    void nothing_is_said_without_a_leader_or_elections(String mode, String leader) {
-        var one = group("a", "+++");
-        var other = new Group("a", mode, 1, leader, "", 0, 0, one.replicas());
-        assertThat(Stream.of(other)
-                        .map(group -> FailureTolerance.of(List.of(group)).toText()))
-                .containsExactly("");
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        +++   | xyz   | 2 | any one zone may fail now
+        +++++ | xxyyz | 1 | any one zone may fail now
+        +++   | xxy   | 1 | zone y may fail now; zone x must not fail now: a would stop
+        +++   | xxy   | 2 | zone x must not fail now: a would stop; without zone y, sends to a fail until 'trijet zone relax'
+        ++-   | xyz   | 1 | zone z may fail now; zone x must not fail now: a would stop; zone y must not fail now: a would stop
+        +++   | xy?   | 1 | ""
+        """)
+    void sentences_say_which_zones_may_fail(String inSync, String zones, int ackZones, String sentences) {
+        assertThat(String.join("; ", zones(inSync, zones, ackZones).toText())).isEqualTo(sentences);
+    }
+
+    @Test
+    void a_replica_that_is_behind_is_no_second_zone() {
+        assertThat(zones("++-", "xxy", 2).inOneZone()).containsExactly("a");
+        assertThat(zones("+-+", "xxy", 2).inOneZone()).isEmpty();
     }
 }

@@ -19,6 +19,7 @@ import io.trijet.broker.member.DiskBalance;
 import io.trijet.broker.member.DiskExchange;
 import io.trijet.broker.member.NewShards;
 import io.trijet.broker.member.ShardGrowth;
+import io.trijet.broker.member.ZoneListing;
 import io.trijet.broker.route.AddressExchange;
 import io.trijet.broker.route.NameServer;
 import io.trijet.broker.route.StoredGrpcAddresses;
@@ -46,6 +47,12 @@ final class ClusterFeatures {
                 members,
                 new CopyRepair(context, members, services.node().detector(), services.leadership()::isHere),
                 new Departures(context, members, cluster.nodes()::isFulfilled, services.leadership()::isHere),
+                new ZoneListing(
+                        context,
+                        members,
+                        services.node().site(),
+                        () -> services.leadership().isHere()
+                                && cluster.nodes().isFulfilled(config.nodes().list())),
                 new DiskExchange(context, services.storage().housekeeping(), cluster.disks()),
                 new DiskBalance(
                         context, members, cluster.disks(), cluster.nodes()::isFulfilled, services.leadership()::isHere),

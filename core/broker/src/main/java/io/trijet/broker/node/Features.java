@@ -118,7 +118,8 @@ final class Features {
                         services.state().topics(),
                         groups,
                         services.node().cluster().level(),
-                        services.traffic()),
+                        services.traffic(),
+                        services.node().site()),
                 services.writing().messages(),
                 maker,
                 locks::isConsumedInOrder);

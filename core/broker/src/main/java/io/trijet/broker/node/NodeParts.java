@@ -9,6 +9,7 @@ import io.trijet.environment.Environment;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.clock.NodeClock;
 import io.trijet.replication.detector.FailureDetector;
+import io.trijet.replication.site.NodeSite;
 import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.client.SharedMemberships;
 import io.trijet.shard.config.Limit;
@@ -34,6 +35,7 @@ public record NodeParts(
         Environment environment,
         NodeClock clock,
         FailureDetector detector,
+        NodeSite site,
         NodeRequests requests,
         NodeRoutes routes,
         NodeClients clients,
@@ -53,12 +55,19 @@ public record NodeParts(
         var access = new AccessControl(config.settings().access(), config.cluster(), catalog, level, environment);
         var quotas = new Quotas(config::shards, environment, first);
         quotas.follow(catalog);
+        var sources = new NodeSite.Sources(
+                config.self(),
+                () -> config.settings().site(),
+                node -> config.nodes().list().rackOf(node),
+                config.settings().detector().heartbeat());
+        var site = new NodeSite(sources, detector, environment);
         var moves = new ClientMoves(config, leads, () -> detector.yields(config.self()), environment);
         return new NodeParts(
                 config,
                 environment,
                 clock,
                 detector,
+                site,
                 new NodeRequests(
                         new RequestRouter(
                                 config,

@@ -122,7 +122,8 @@ final class ShardAssembly {
                         exchange,
                         new LeaderShare(config, node.routes().leads(), context.number()),
                         node.cluster().level(),
-                        node.cluster().nodes().of(context.number())));
+                        node.cluster().nodes().of(context.number()),
+                        node.site()));
         return join(new Stored(log, indexes, arrivals, checkpoints, keeper, archive, exchange), replication);
     }
 

@@ -8,6 +8,7 @@ import io.trijet.broker.view.ShardStatus;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.config.Limit;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -78,11 +79,16 @@ final class ViewPublisher {
     /// What the shard refuses now.
     static List<Refusal> refusals(ShardServices services) {
         var storage = services.storage();
-        return Refusal.of(
+        var found = new ArrayList<>(Refusal.of(
                 storage.log(),
                 storage.housekeeping(),
                 storage.transactions(),
                 storage.timers(),
-                services.context().config().limits().count(Limit.MAX_DELAYED_MESSAGES));
+                services.context().config().limits().count(Limit.MAX_DELAYED_MESSAGES)));
+        services.node()
+                .site()
+                .refusal(services.context()::isKeptBy)
+                .ifPresent(why -> found.addFirst(new Refusal(Refusal.Kind.SENDS, why)));
+        return found;
     }
 }

@@ -20,6 +20,7 @@ import io.trijet.protocol.message.UniqueIds;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.protocol.name.Names;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.site.NodeSite;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.AppendListener;
@@ -55,7 +56,8 @@ public final class SendHandler implements Feature {
             BrokerTopics topics,
             SubscriptionGroups groups,
             FeatureLevel level,
-            TrafficCounters traffic) {}
+            TrafficCounters traffic,
+            NodeSite site) {}
 
     private final ShardContext context;
     private final Parts parts;
@@ -131,7 +133,10 @@ public final class SendHandler implements Feature {
     /// Why no send is taken now, or null.
     private @Nullable String refusal() {
         if (!parts.leadership.isHere()) return parts.leadership.refusal();
-        return parts.housekeeping.refusal(0);
+        var full = parts.housekeeping.refusal(0);
+        return full != null || !parts.site.needsTwoZones()
+                ? full
+                : parts.site.refusal(context::isKeptBy).orElse(null);
     }
 
     /// Takes a message that a consumer could not process, as a send to the retry topic of its group.

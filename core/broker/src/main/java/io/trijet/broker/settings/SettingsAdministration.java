@@ -13,6 +13,7 @@ import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.config.ConfigText;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.site.SiteSettings;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
@@ -23,7 +24,9 @@ import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -74,6 +77,7 @@ public final class SettingsAdministration implements Feature {
         var before = table();
         try {
             var change = rules.checked(before, scope, given);
+            checkLevel(change.set().keySet());
             boolean isNews = !SettingRules.after(before, scope, change).equals(before.of(scope));
             if (isNews) log(scope, change, exchange);
             else exchange.answer(Response.ok());
@@ -89,6 +93,15 @@ public final class SettingsAdministration implements Feature {
         } catch (IllegalArgumentException e) {
             exchange.refuse(ResponseCode.INVALID_PARAMETER, String.valueOf(e.getMessage()));
         }
+    }
+
+    /// A node of an earlier version would use none of the settings if one of them had a key that it does not know.
+    private void checkLevel(Set<String> keys) {
+        if (Collections.disjoint(keys, SiteSettings.LIVE_KEYS)) return;
+        level.refusal(FeatureLevel.SITES, "the settings " + SiteSettings.LIVE_KEYS)
+                .ifPresent(why -> {
+                    throw new IllegalArgumentException(why);
+                });
     }
 
     private boolean isTooEarly(Exchange exchange) {

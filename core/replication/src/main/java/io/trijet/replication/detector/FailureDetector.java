@@ -56,6 +56,7 @@ public final class FailureDetector {
     private volatile Map<NodeId, List<LeaderClaim>> claims = Map.of();
     private volatile Map<NodeId, String> yielding = Map.of();
     private volatile Supplier<List<LeaderClaim>> ownClaims = List::of;
+    private long lagNanos;
     private long sequence;
     private long heartbeatCount = Long.MIN_VALUE;
     private NodeHeartbeat.Intent intent = NodeHeartbeat.Intent.STAYS;
@@ -143,6 +144,11 @@ public final class FailureDetector {
         lane.post(() -> afterLook.add(task));
     }
 
+    /// How late the last look began. On the lane `node`.
+    public long lagNanos() {
+        return lagNanos;
+    }
+
     /// Says what keeps `source` (a shard, a lane) from keeping up: a stuck disk, a lagging lane; empty when it
     /// does again. The other members are told and suspect this node. Any thread.
     public void report(String source, Optional<String> trouble) {
@@ -193,6 +199,7 @@ public final class FailureDetector {
     private void tick(long dueNanos) {
         long now = environment.clock().nanos();
         long late = now - dueNanos;
+        lagNanos = late;
         environment.meter().set(ReplicationMetric.LANE_LAG, late);
         if (intent == NodeHeartbeat.Intent.LEAVES) return;
         for (var member : watched.values()) member.asleepNanos += late;

@@ -3,12 +3,14 @@ package io.trijet.replication.election;
 
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Membership;
+import io.trijet.replication.Sites;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.detector.LeaderCounts;
 import io.trijet.replication.leader.LeaderRole;
 import java.util.Optional;
 
-/// Chooses the member to which a leader hands its shard, because its node leads too many or is to lead none
+/// Chooses the member to which a leader hands its shard, because its node leads too many, is outside of the zones
+/// that are preferred to lead, or is to lead none
 /// (`raft`). Asked with every heartbeat. Owned by the shard's lane.
 public final class LeaderBalancer {
     /// After the lead changed, or should have.
@@ -18,12 +20,18 @@ public final class LeaderBalancer {
     private final VoterAdmission admission;
     private final LeaderCounts leaderCounts;
     private final FailureDetector detector;
+    private final Sites sites;
 
     /// Member that should lead instead. `why`, for people: a phrase.
     public record Wish(NodeId to, String why) {}
 
     public LeaderBalancer(
-            Membership membership, FailureDetector detector, VoterAdmission admission, LeaderCounts leaderCounts) {
+            Membership membership,
+            FailureDetector detector,
+            VoterAdmission admission,
+            LeaderCounts leaderCounts,
+            Sites sites) {
+        this.sites = sites;
         this.membership = membership;
         this.detector = detector;
         this.admission = admission;
@@ -36,19 +44,26 @@ public final class LeaderBalancer {
         if (changedNanos != Long.MIN_VALUE && nowNanos - changedNanos < PAUSE_NANOS) return Optional.empty();
         var self = membership.self();
         if (detector.yields(self))
-            return heir(leading, Integer.MAX_VALUE)
+            return heir(leading, Integer.MAX_VALUE, true)
+                    .or(() -> heir(leading, Integer.MAX_VALUE, false))
                     .map(to -> new Wish(to, self + " is to lead nothing: " + detector.whyYields(self)));
+        if (!isCalm) return Optional.empty();
+        boolean isInLeaderZone = sites.isInLeaderZone(self);
+        var nearer = isInLeaderZone ? Optional.<NodeId>empty() : heir(leading, Integer.MAX_VALUE, true);
+        if (nearer.isPresent()) return Optional.of(new Wish(nearer.get(), self + " is not in leader-zones"));
         // It must be better off afterwards than this node is now.
-        if (isCalm && leaderCounts.isTooMuch())
-            return heir(leading, leaderCounts.of(self) - 1).map(to -> new Wish(to, self + " led too many groups"));
+        if (leaderCounts.isTooMuch())
+            return heir(leading, leaderCounts.of(self) - 1, isInLeaderZone)
+                    .map(to -> new Wish(to, self + " led too many groups"));
         return Optional.empty();
     }
 
     /// Who leads fewest, and fewer than `bound`, among those that could take over at once.
-    private Optional<NodeId> heir(LeaderRole leading, int bound) {
+    private Optional<NodeId> heir(LeaderRole leading, int bound, boolean needsLeaderZone) {
         int fewest = bound;
         Optional<NodeId> best = Optional.empty();
         for (var member : membership.others()) {
+            if (needsLeaderZone && !sites.isInLeaderZone(member)) continue;
             var replicator = leading.replicator(member);
             boolean couldLead = admission.isVoter(member) && replicator.confirms() && replicator.isInSync();
             if (!couldLead || detector.yields(member) || leaderCounts.of(member) >= fewest) continue;

@@ -5,6 +5,7 @@ import io.trijet.consensus.PreferredLeader;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.Membership;
+import io.trijet.replication.Sites;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.leader.LeaderRole;
 import java.util.Optional;
@@ -17,11 +18,17 @@ public final class PreferredLeaderPolicy {
     private final FailureDetector detector;
     private final VoterAdmission admission;
     private final PreferredLeader.Limits limits;
+    private final Sites sites;
     private OptionalLong aliveSinceNanos = OptionalLong.empty();
     private Optional<NodeId> watched = Optional.empty();
 
     public PreferredLeaderPolicy(
-            Membership membership, FailureDetector detector, VoterAdmission admission, PreferredLeader.Limits limits) {
+            Membership membership,
+            FailureDetector detector,
+            VoterAdmission admission,
+            PreferredLeader.Limits limits,
+            Sites sites) {
+        this.sites = sites;
         this.membership = membership;
         this.detector = detector;
         this.admission = admission;
@@ -38,6 +45,7 @@ public final class PreferredLeaderPolicy {
         if (watched.filter(preferred::equals).isEmpty()) aliveSinceNanos = OptionalLong.empty();
         watched = Optional.of(preferred);
         if (preferred.equals(membership.self()) || detector.yields(preferred)) return false;
+        if (!sites.isInLeaderZone(preferred) && sites.isInLeaderZone(membership.self())) return false;
         boolean isAlive = detector.health(preferred).state() == MemberHealth.State.ALIVE;
         if (!isAlive) aliveSinceNanos = OptionalLong.empty();
         else if (aliveSinceNanos.isEmpty()) aliveSinceNanos = OptionalLong.of(nowNanos);

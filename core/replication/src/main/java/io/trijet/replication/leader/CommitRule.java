@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.leader;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /// Computes the safe end (commit index, high watermark) from how far every member is on its disk. One case for
@@ -30,16 +31,16 @@ public sealed interface CommitRule {
     }
 
     /// Safe is what consensus has committed: on a majority, through a record of the leader's own term.
-    record Committed(LongSupplier committed) implements CommitRule {
+    record Committed(LongSupplier committed, BooleanSupplier needsTwoZones) implements CommitRule {
         @Override
         public long safeEnd(long local, long[] replicas, int count) {
             return committed.getAsLong();
         }
 
-        /// With the leader they are a majority.
+        /// With the leader they are a majority. Any of them may be the one in a second zone.
         @Override
         public int needed(int followers) {
-            return (followers + 1) / 2;
+            return needsTwoZones.getAsBoolean() ? followers : (followers + 1) / 2;
         }
     }
 

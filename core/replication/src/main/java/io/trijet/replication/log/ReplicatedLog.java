@@ -49,6 +49,7 @@ public final class ReplicatedLog {
     private final LeadershipHistory history;
     private final ReplicatedState state;
     private final GroupCommit commit;
+    private final ForceTimer forces;
     /// Both are there from `start` on.
     private Replication.@Nullable Listener listener;
     private @Nullable Pass pass;
@@ -88,6 +89,7 @@ public final class ReplicatedLog {
         state = new ReplicatedState(this, parts, store);
         commit = new GroupCommit(
                 log, lane, environment.clock(), config.pace().gather().toNanos(), this::shipGathered, this::fail);
+        forces = new ForceTimer(environment.clock(), parts.sites()::forced);
         isAlone = parts.membership().others().isEmpty();
         history = new LeadershipHistory(environment.clock(), parts.membership().self());
         watch = new DiskStallDetector(
@@ -176,6 +178,7 @@ public final class ReplicatedLog {
         try {
             log.write();
             if (config.flush() == FlushMode.SYNC) {
+                forces.written(log.end(), log.persistedEnd());
                 commit.written(leads);
                 pass().written();
             } else {
@@ -376,6 +379,7 @@ public final class ReplicatedLog {
         @Override
         public void persisted(long persistedEnd) {
             if (isDead) return;
+            forces.persisted(persistedEnd);
             try {
                 if (config.flush() == FlushMode.SYNC) pass().progressed();
             } catch (IOException e) {

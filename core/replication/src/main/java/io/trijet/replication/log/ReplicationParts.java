@@ -7,6 +7,7 @@ import io.trijet.replication.CheckpointSource;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Membership;
 import io.trijet.replication.ReplicationConfig;
+import io.trijet.replication.Sites;
 import io.trijet.replication.WantedVoters;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.detector.LeaderCounts;
@@ -16,7 +17,8 @@ import io.trijet.storage.kept.KeptExchange;
 /// Dependencies of the replication of one shard.
 ///
 /// `memory` is a directory of its own, for what a member must never forget (its term and vote). `leaderCounts`
-/// tells a leader whether its node leads too many shards. `level` and `voters` are the node's, for all its shards.
+/// tells a leader whether its node leads too many shards. `level`, `voters` and `sites` are the node's, for all its
+/// shards.
 public record ReplicationParts(
         String shard,
         ReplicationConfig config,
@@ -29,4 +31,5 @@ public record ReplicationParts(
         KeptExchange kept,
         LeaderCounts leaderCounts,
         FeatureLevel level,
-        WantedVoters voters) {}
+        WantedVoters voters,
+        Sites sites) {}

@@ -26,8 +26,10 @@ import io.trijet.storage.record.RecordKind;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,6 +56,7 @@ final class RaftDriver {
     private final PendingTransfers transfers;
     private final LeadershipChecks reads = new LeadershipChecks();
     private final Deque<Effect> due = new ArrayDeque<>();
+    private List<MemberSet> zones = List.of();
     private long steppedNanos;
     private boolean isCarryingOut;
     private boolean isEligible;
@@ -128,6 +131,17 @@ final class RaftDriver {
         if (canVoteAndLead == isEligible) return;
         isEligible = canVoteAndLead;
         decide(new Event.Eligible(canVoteAndLead));
+    }
+
+    /// Says of which zones a commit needs two, if that changed.
+    void zones(List<Set<NodeId>> now) throws IOException {
+        if (now.isEmpty() && zones.isEmpty()) return;
+        var numbered = now.stream()
+                .map(zone -> MemberSet.of(zone.stream().mapToInt(this::number).filter(number -> number >= 0)))
+                .toList();
+        if (numbered.equals(zones)) return;
+        zones = numbered;
+        step(new Event.Zones(numbered));
     }
 
     /// An event for which it matters where the log ends, and who votes therefore.
@@ -211,7 +225,8 @@ final class RaftDriver {
 
     /// This member was elected.
     private void lead(long term, String why) throws IOException {
-        var leading = member.current.openTerm(term, new CommitRule.Committed(core::committed), why);
+        var leading =
+                member.current.openTerm(term, new CommitRule.Committed(core::committed, () -> !zones.isEmpty()), why);
         transfers.leads(clock.nanos());
         step(new Event.Opened(leading.openingEnd()));
         member.current.lead(leading);

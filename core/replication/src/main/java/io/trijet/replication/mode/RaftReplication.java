@@ -12,6 +12,7 @@ import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
+import io.trijet.replication.Sites;
 import io.trijet.replication.TransferOutcome;
 import io.trijet.replication.WantedVoters;
 import io.trijet.replication.election.ConfigurationHistory;
@@ -65,6 +66,7 @@ final class RaftReplication extends ReplicatedMember {
     private final VoterAdmission admission;
     private final VoterChange voterChange;
     private final WantedVoters wanted;
+    private final Sites sites;
     private final RaftDriver raft;
     private final PendingTransfers transfers;
     private final LeadHandover handover;
@@ -80,6 +82,7 @@ final class RaftReplication extends ReplicatedMember {
         configurations = new ConfigurationHistory(given.memory(), membership, log.end());
         admission = new VoterAdmission(membership, parts, configurations);
         wanted = given.voters();
+        sites = given.sites();
         voterChange = new VoterChange(membership, admission, wanted);
         transfers = new PendingTransfers(local, limits.consensus().maxElectionNanos() * 2);
         raft = new RaftDriver(
@@ -91,8 +94,8 @@ final class RaftReplication extends ReplicatedMember {
                 admission,
                 new LeadHandover.Policies(
                         leading -> voterChange.successor(leading, configurations.voting()),
-                        new PreferredLeaderPolicy(membership, detector, admission, limits.preferred()),
-                        new LeaderBalancer(membership, detector, admission, given.leaderCounts())));
+                        new PreferredLeaderPolicy(membership, detector, admission, limits.preferred(), sites),
+                        new LeaderBalancer(membership, detector, admission, given.leaderCounts(), sites)));
     }
 
     private void checkTerm(long ofLog, long remembered) throws IOException {
@@ -106,6 +109,7 @@ final class RaftReplication extends ReplicatedMember {
     /// A member that may have forgotten, is not whole, does not keep up or is on its way out neither votes nor
     /// leads.
     private void judgeEligibility() throws IOException {
+        raft.zones(sites.acknowledgingZones());
         boolean mayVote = confirms() && keepsUp() && !isDraining();
         raft.eligible(mayVote && (raft.isLeader() || store.canSave()));
     }

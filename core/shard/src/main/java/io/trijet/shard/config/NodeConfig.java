@@ -10,6 +10,7 @@ import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.detector.DetectorConfig;
 import io.trijet.replication.detector.FailureDetector;
+import io.trijet.replication.site.SiteSettings;
 import io.trijet.shard.timer.DelayLimits;
 import io.trijet.storage.Retention;
 import io.trijet.storage.StorageConfig;
@@ -133,7 +134,8 @@ public record NodeConfig(
             TransactionLimits transactions,
             DelayLimits delays,
             AccessSettings access,
-            NameServerSettings nameServer) {
+            NameServerSettings nameServer,
+            SiteSettings site) {
         public Settings {
             int most = limits.count(Limit.MAX_QUEUES_PER_TOPIC);
             if (creation.topicQueues() < 1 || creation.topicQueues() > most)
@@ -155,7 +157,8 @@ public record NodeConfig(
                     TransactionLimits.defaults(),
                     DelayLimits.defaults(),
                     AccessSettings.disabled(),
-                    NameServerSettings.defaults());
+                    NameServerSettings.defaults(),
+                    SiteSettings.DEFAULT);
         }
 
         /// These settings with another part. One method for each type, so that the compiler finds what is no part.
@@ -205,6 +208,10 @@ public record NodeConfig(
 
         public Settings with(AccessSettings other) {
             return new SettingsDraft(this).access(other).settings();
+        }
+
+        public Settings with(SiteSettings other) {
+            return new SettingsDraft(this).site(other).settings();
         }
 
         public Settings with(NameServerSettings other) {

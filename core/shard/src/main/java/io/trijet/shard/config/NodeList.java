@@ -236,6 +236,12 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return found;
     }
 
+    /// Empty if it has none.
+    public String rackOf(NodeId node) {
+        int number = numberOf(node);
+        return number < 0 ? "" : nodes.get(number).rack();
+    }
+
     /// Whether the node is to have the messages of the shard.
     public boolean keeps(int shard, NodeId node) {
         int number = placement.copies() == 0 ? -1 : numberOf(node);

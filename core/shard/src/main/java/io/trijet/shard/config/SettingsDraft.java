@@ -4,6 +4,7 @@ package io.trijet.shard.config;
 import io.trijet.protocol.Limits;
 import io.trijet.replication.ReplicationConfig;
 import io.trijet.replication.detector.DetectorConfig;
+import io.trijet.replication.site.SiteSettings;
 import io.trijet.shard.timer.DelayLimits;
 import io.trijet.storage.Retention;
 import io.trijet.storage.StorageConfig;
@@ -24,6 +25,7 @@ final class SettingsDraft {
     private DelayLimits delays;
     private AccessSettings access;
     private NameServerSettings nameServer;
+    private SiteSettings site;
 
     SettingsDraft(NodeConfig.Settings from) {
         storage = from.storage();
@@ -39,6 +41,7 @@ final class SettingsDraft {
         delays = from.delays();
         access = from.access();
         nameServer = from.nameServer();
+        site = from.site();
     }
 
     SettingsDraft index(IndexConfig other) {
@@ -96,6 +99,11 @@ final class SettingsDraft {
         return this;
     }
 
+    SettingsDraft site(SiteSettings other) {
+        site = other;
+        return this;
+    }
+
     NodeConfig.Settings settings() {
         return new NodeConfig.Settings(
                 storage,
@@ -110,6 +118,7 @@ final class SettingsDraft {
                 transactions,
                 delays,
                 access,
-                nameServer);
+                nameServer,
+                site);
     }
 }

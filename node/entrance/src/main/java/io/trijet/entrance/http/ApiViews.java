@@ -81,7 +81,7 @@ final class ApiViews {
         return counts;
     }
 
-    static NodeAccount replication(NodeView view, Health health) {
+    static NodeAccount replication(NodeView view, Health health, NodeAccount.ZoneAccount zones) {
         return new NodeAccount(
                 NodeStatus.doors(view.shutBecause().isEmpty()),
                 view.shutBecause(),
@@ -91,7 +91,8 @@ final class ApiViews {
                 health.warnings(),
                 view.featureLevel(),
                 FeatureLevel.NEWEST,
-                view.shards().stream().map(ApiViews::replication).toList());
+                view.shards().stream().map(ApiViews::replication).toList(),
+                Optional.of(zones));
     }
 
     private static GroupAccount replication(ShardView shard) {

@@ -8,8 +8,6 @@ import io.trijet.environment.Address;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.PublicAddress;
 import java.net.URI;
-/// Routes for a load balancer in front of the nodes: whether it may send clients here, whether this node leads a broker
-/// name, and the node's ports. The health checks use no lane, because they must be answered if one hangs.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
+/// Routes for a load balancer in front of the nodes: whether it may send clients here, whether this node leads a broker
+/// name, and the node's ports. The health checks use no lane, because they must be answered if one hangs.
 record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
     /// HAProxy takes it for "no new connections, and leave the open ones" (`http-check disable-on-404`).
     private static final int AVOIDED = 404;

@@ -274,7 +274,7 @@ public final class ControlApi implements AutoCloseable {
     private void replication(ServerRequest request, ServerResponse response) {
         var view = queries.requiredView();
         if (wantsTable(request)) sendTable(response, ApiViews.replicaRows(view));
-        else send(response, ApiViews.replication(view, queries.health()));
+        else send(response, ApiViews.replication(view, queries.health(), queries.zones()));
     }
 
     private void checksum(ServerRequest request, ServerResponse response) {

@@ -45,6 +45,8 @@ final class ControlChanges {
         routing.post("/v1/promote", this::promote)
                 .post("/v1/transfer", this::transfer)
                 .post("/v1/drain", this::drain)
+                .post("/v1/zones/relax", (request, response) -> relaxZones(true, request, response))
+                .post("/v1/zones/enforce", (request, response) -> relaxZones(false, request, response))
                 .post("/v1/upgrade/finish", this::finishUpgrade)
                 .post("/v1/clock/confirm", this::confirmClock);
     }
@@ -99,6 +101,15 @@ final class ControlChanges {
                 throw new Problem(
                         409, "Upgrade not finished", why, "every node must run this version and be connected");
         }
+    }
+
+    private void relaxZones(boolean isRelaxed, ServerRequest request, ServerResponse response) {
+        change(request);
+        LOG.warn("a change of ack-zones asked for relaxed={} remote={}", isRelaxed, remote(request));
+        queries.relaxZones(isRelaxed).ifPresent(why -> {
+            throw new Problem(409, "Not changed", why, "GET /v1/replication shows what is in force");
+        });
+        send(response, queries.zones());
     }
 
     private void confirmClock(ServerRequest request, ServerResponse response) {

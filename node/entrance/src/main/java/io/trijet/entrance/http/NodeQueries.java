@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
+import io.trijet.api.answer.NodeAccount;
 import io.trijet.broker.BrokerNode;
 import io.trijet.broker.backup.ConfirmedEnd;
 import io.trijet.broker.log.BackupPiece;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -114,6 +116,22 @@ public final class NodeQueries implements HttpAccess.Users {
     /// Why it is not believed that the node's clock is right; empty if it is.
     Optional<String> confirmClock() {
         return required(QUICK, answer -> known().confirmClock(answer));
+    }
+
+    NodeAccount.ZoneAccount zones() {
+        var site = known().parts().site();
+        var ofNodes = new TreeMap<String, String>();
+        for (var member : members())
+            if (!site.zoneOf(member).isEmpty()) ofNodes.put(member.name(), site.zoneOf(member));
+        return new NodeAccount.ZoneAccount(
+                ofNodes, known().config().settings().site().needsTwoZones() ? 2 : 1, site.isRelaxed());
+    }
+
+    /// Why it was not done; empty if it was.
+    Optional<String> relaxZones(boolean isRelaxed) {
+        if (isRelaxed && !known().config().settings().site().needsTwoZones())
+            return Optional.of("this node has ack-zones = 1: there is nothing to relax");
+        return required(LONG, answer -> known().parts().site().relax(isRelaxed, answer));
     }
 
     NodeView requiredView() {

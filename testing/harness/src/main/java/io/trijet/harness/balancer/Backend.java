@@ -4,13 +4,13 @@ package io.trijet.harness.balancer;
 import io.trijet.api.answer.BalancerTargets;
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
-/// One node as the built-in load balancer knows it: its health, its ports, and the connections to it. Any thread.
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+/// One node as the built-in load balancer knows it: its health, its ports, and the connections to it. Any thread.
 final class Backend {
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(500);
     private static final int FAILURES_UNTIL_DOWN = 3;

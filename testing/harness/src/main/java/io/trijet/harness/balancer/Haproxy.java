@@ -4,7 +4,6 @@ package io.trijet.harness.balancer;
 import io.trijet.api.answer.BalancerTargets;
 import io.trijet.environment.Address;
 import io.trijet.harness.cluster.ClusterPlan;
-/// HAProxy as a child process, with the configuration that `trijet balancer` writes.
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.machine.BackgroundCommand;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+/// HAProxy as a child process, with the configuration that `trijet balancer` writes.
 public record Haproxy(BackgroundCommand command) implements AutoCloseable {
     private static final Duration LISTENS_WITHIN = Duration.ofSeconds(30);
 

@@ -12,11 +12,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+
 /// The ports on loopback at which a load balancer stands in front of a cluster on this machine.
 ///
 /// `brokers` are for the broker names; nodes assume further ones 100 above the last.
-import java.util.stream.Collectors;
-
 public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
     private static final int MOST_BROKER_NAMES = 18;
 

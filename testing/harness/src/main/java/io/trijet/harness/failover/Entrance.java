@@ -6,7 +6,6 @@ import io.trijet.harness.balancer.Haproxy;
 import io.trijet.harness.balancer.OneAddress;
 import io.trijet.harness.cluster.ClusterException;
 import io.trijet.harness.cluster.ClusterPlan;
-/// How the clients of `trijet failover` reach its cluster: through a load balancer, or each node by its own address.
 import io.trijet.harness.cluster.PortBlock;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.grpc.GrpcAccess;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
+/// How the clients of `trijet failover` reach its cluster: through a load balancer, or each node by its own address.
 final class Entrance implements AutoCloseable {
     private static final Duration KNOWN_WITHIN = Duration.ofSeconds(30);
 

@@ -5,11 +5,11 @@ import io.trijet.harness.evidence.SentMessage;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
+
 /// The median time of the acknowledged sends to some broker names: before a fault, and from 10 s after it on. Pure.
 ///
 /// -1 where there was no such send.
-import java.util.stream.Stream;
-
 record Latencies(double beforeMillis, double afterMillis) {
     static final Duration AFTER = Duration.ofSeconds(10);
 

@@ -2,7 +2,6 @@
 package io.trijet.harness.failover;
 
 import io.trijet.harness.cluster.ClusterException;
-/// The clients of `--all-clients` in one trial; without that option there are none. One thread.
 import io.trijet.harness.evidence.Proof;
 import io.trijet.harness.rounds.Polling;
 import io.trijet.harness.trial.Trial;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+/// The clients of `--all-clients` in one trial; without that option there are none. One thread.
 record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clients, Duration pause)
         implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);

@@ -179,9 +179,9 @@ final class LoadBalancerTest {
                 var ann = Clients.of(
                         namesrv(cluster), new AclClientRPCHook(new SessionCredentials("ann", "anns-secret")))) {
             var tool = admin.admin();
-            var broker = tool.examineBrokerClusterInfo()
-                    .getBrokerAddrTable()
-                    .get("broker-a")
+            var broker = tool.examineTopicRouteInfo("TBW102")
+                    .getBrokerDatas()
+                    .getFirst()
                     .selectBrokerAddr();
             for (var topic : List.of("near", "far")) admin.createKeptTopic(topic);
             tool.createUser(broker, "ann", "anns-secret", "Normal");

@@ -16,8 +16,8 @@ import io.trijet.storage.StorageConfig;
 import java.util.Optional;
 
 /// Builds the settings of the broker and of the modules below it from a configuration.
-final class NodeSettings {
-    private NodeSettings() {}
+final class ConfiguredSettings {
+    private ConfiguredSettings() {}
 
     private static String httpUrl(Configuration values) {
         return (values.get(TlsKeys.HTTP) ? "https://" : "http://") + values.get(Keys.HTTP_LISTEN);
@@ -64,6 +64,7 @@ final class NodeSettings {
                                 values.get(Keys.AUTO_CREATE_TOPICS),
                                 values.get(Keys.AUTO_CREATE_GROUPS),
                                 values.get(Keys.TOPIC_QUEUES)))
+                .with(SiteKeys.settings(values))
                 .with(new TransactionLimits(
                         values.get(Keys.TRANSACTION_TIMEOUT),
                         values.get(Keys.TRANSACTION_CHECK_INTERVAL),

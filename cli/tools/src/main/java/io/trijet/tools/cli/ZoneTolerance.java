@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.api.answer.NodeAccount.ZoneAccount;
+import io.trijet.tools.cli.ClusterStatus.Group;
+import io.trijet.tools.cli.ClusterStatus.Replica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Which zones may go dark now (mode raft). Pure.
+///
+/// `ofNodes` are the zones as far as any node knows them. Without a zone of `mustNotFail` its broker names would have
+/// no majority; without one of `stopsSends` they would have no second zone, which `ack-zones = 2` needs. `inOneZone`
+/// are the broker names that are not known to be in sync in two zones. Nothing is said of zones unless all is known.
+record ZoneTolerance(
+        Map<String, String> ofNodes,
+        List<String> mayFail,
+        Map<String, List<String>> mustNotFail,
+        Map<String, List<String>> stopsSends,
+        List<String> inOneZone) {
+    /// `isKnown`: the leader of every group has answered.
+    static ZoneTolerance of(List<Group> groups, List<ZoneAccount> accounts, boolean isKnown) {
+        var ofNodes = new TreeMap<String, String>();
+        accounts.forEach(account -> ofNodes.putAll(account.ofNodes()));
+        var inOneZone = groups.stream()
+                .filter(group -> zoneCount(inSync(group), ofNodes) < 2)
+                .map(Group::group)
+                .toList();
+        var all = new ZoneTolerance(ofNodes, new ArrayList<>(), new TreeMap<>(), new TreeMap<>(), inOneZone);
+        boolean arePlaced =
+                groups.stream().flatMap(group -> inSync(group).stream()).allMatch(ofNodes::containsKey);
+        boolean needsTwo = accounts.stream().anyMatch(account -> account.ackZones() > 1 && !account.relaxed());
+        if (isKnown && arePlaced) for (var zone : new TreeSet<>(ofNodes.values())) all.judge(zone, groups, needsTwo);
+        return all;
+    }
+
+    private void judge(String zone, List<Group> groups, boolean needsTwo) {
+        for (var group : groups) {
+            var left = inSync(group).stream()
+                    .filter(node -> !zone.equals(ofNodes.get(node)))
+                    .toList();
+            if (2 * left.size() <= FailureTolerance.voters(group).size())
+                mustNotFail.computeIfAbsent(zone, _ -> new ArrayList<>()).add(group.group());
+            else if (needsTwo && zoneCount(left, ofNodes) < 2)
+                stopsSends.computeIfAbsent(zone, _ -> new ArrayList<>()).add(group.group());
+        }
+        if (!mustNotFail.containsKey(zone) && !stopsSends.containsKey(zone)) mayFail.add(zone);
+    }
+
+    private static List<String> inSync(Group group) {
+        return FailureTolerance.voters(group).stream()
+                .filter(FailureTolerance::counts)
+                .map(Replica::node)
+                .toList();
+    }
+
+    private static long zoneCount(List<String> nodes, Map<String, String> ofNodes) {
+        return nodes.stream()
+                .filter(ofNodes::containsKey)
+                .map(ofNodes::get)
+                .distinct()
+                .count();
+    }
+
+    /// Sentences for people.
+    List<String> toText() {
+        if (!mayFail.isEmpty() && mustNotFail.isEmpty() && stopsSends.isEmpty())
+            return List.of("any one zone may fail now");
+        var text = new ArrayList<String>();
+        mayFail.forEach(zone -> text.add("zone " + zone + " may fail now"));
+        mustNotFail.forEach((zone, names) ->
+                text.add("zone " + zone + " must not fail now: " + String.join(", ", names) + " would stop"));
+        stopsSends.forEach((zone, names) -> text.add(
+                "without zone " + zone + ", sends to " + String.join(", ", names) + " fail until 'trijet zone relax'"));
+        return text;
+    }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.log;
+
+import io.trijet.environment.Clock;
+import java.util.function.LongConsumer;
+
+/// Times the forces of a log, one at a time, as a message that waits for one sees them. Owned by the shard's lane.
+final class ForceTimer {
+    private static final long NONE = -1;
+
+    private final Clock clock;
+    private final LongConsumer took;
+    private long awaitedEnd = NONE;
+    private long beganNanos;
+
+    ForceTimer(Clock clock, LongConsumer took) {
+        this.clock = clock;
+        this.took = took;
+    }
+
+    /// The log is written up to `end`, and will be forced. A smaller end than before means that it was cut.
+    void written(long end, long persistedEnd) {
+        if (awaitedEnd != NONE && end >= awaitedEnd && persistedEnd < awaitedEnd) return;
+        awaitedEnd = end > persistedEnd ? end : NONE;
+        beganNanos = clock.nanos();
+    }
+
+    void persisted(long end) {
+        if (awaitedEnd == NONE || end < awaitedEnd) return;
+        awaitedEnd = NONE;
+        took.accept(clock.nanos() - beganNanos);
+    }
+}

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.site;
+
+import io.trijet.environment.Environment;
+import io.trijet.environment.Lane;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.MemberHealth;
+import io.trijet.replication.ReplicationMetric;
+import io.trijet.replication.Sites;
+import io.trijet.replication.detector.FailureDetector;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// The zones of the cluster's nodes and the speed of this one, for all its shards (`raft`). One for each node.
+///
+/// Works on the lane `node`; any thread may call it. A node's zone is the one of its configuration, else its rack in
+/// the list of nodes.
+public final class NodeSite implements Sites {
+    /// In the data directory: an operator has relaxed `ack-zones = 2` on this node.
+    private static final String RELAXED_FILE = "ONE-ZONE";
+
+    private static final int HEARTBEATS_IN_A_ROUND = 5;
+    private static final int FRESH_ROUNDS = 4;
+
+    /// What a node knows of itself and of the list of nodes. Both are asked again for each use.
+    public record Sources(
+            NodeId self, Supplier<SiteSettings> settings, Function<NodeId, String> racks, Duration heartbeat) {}
+
+    private final Sources sources;
+    private final FailureDetector detector;
+    private final Environment environment;
+    private final Lane lane;
+    private final PeerReports reports;
+    private final SlowNodeWatch slowness;
+    private final long roundNanos;
+    private long judgedNanos;
+    private boolean mayLead = true;
+    private volatile boolean isRelaxed;
+
+    public NodeSite(Sources sources, FailureDetector detector, Environment environment) throws IOException {
+        this.sources = sources;
+        this.detector = detector;
+        this.environment = environment;
+        lane = environment.lanes().apply(FailureDetector.CHANNEL);
+        slowness = new SlowNodeWatch(detector, environment);
+        reports =
+                new PeerReports(environment, () -> slowness.standing(settings().zone()));
+        roundNanos = sources.heartbeat.toNanos() * HEARTBEATS_IN_A_ROUND;
+        judgedNanos = environment.clock().nanos() - roundNanos;
+        isRelaxed = environment.disk().exists(RELAXED_FILE);
+    }
+
+    public void start() {
+        environment.network().onReceive(PeerReports.CHANNEL, lane, reports);
+        detector.afterLook(this::look);
+    }
+
+    private SiteSettings settings() {
+        return sources.settings.get();
+    }
+
+    private void look() {
+        slowness.lagged(detector.lagNanos());
+        long now = environment.clock().nanos();
+        if (now - judgedNanos < roundNanos) return;
+        judgedNanos = now;
+        var settings = settings();
+        if (settings.mayLead() != mayLead)
+            detector.yieldWhile(
+                    "may-lead", settings.mayLead() ? Optional.empty() : Optional.of("it has may-lead = false"));
+        mayLead = settings.mayLead();
+        slowness.judge(reports.heardSince(now - FRESH_ROUNDS * roundNanos), settings);
+        reports.sendToAll();
+        environment.meter().set(ReplicationMetric.ZONES_RELAXED, isRelaxed() ? 1 : 0);
+    }
+
+    /// As the member's configuration has it; empty if it has none, or has not told it.
+    public String configuredZoneOf(NodeId member) {
+        return member.equals(sources.self) ? settings().zone() : reports.zoneOf(member);
+    }
+
+    /// Empty if it is not known.
+    public String zoneOf(NodeId member) {
+        var configured = configuredZoneOf(member);
+        return configured.isEmpty() ? sources.racks.apply(member) : configured;
+    }
+
+    /// True while `ack-zones = 2` is in force here.
+    public boolean needsTwoZones() {
+        return settings().needsTwoZones() && !isRelaxed;
+    }
+
+    public boolean isRelaxed() {
+        return settings().needsTwoZones() && isRelaxed;
+    }
+
+    /// Has this node acknowledge without a second zone, or no longer. Durable when `failure` hears, on the lane, that
+    /// there was none.
+    public void relax(boolean wanted, Consumer<Optional<String>> failure) {
+        lane.post(() -> {
+            try {
+                var disk = environment.disk();
+                if (wanted)
+                    disk.replace(
+                            RELAXED_FILE,
+                            MemorySegment.ofArray(
+                                    "trijet zone enforce deletes this file\n".getBytes(StandardCharsets.UTF_8)));
+                else if (disk.exists(RELAXED_FILE)) {
+                    disk.delete(RELAXED_FILE);
+                    disk.forceNames();
+                }
+                isRelaxed = wanted;
+                failure.accept(Optional.empty());
+            } catch (IOException e) {
+                failure.accept(Optional.of("the data directory cannot be written: " + e.getMessage()));
+            }
+        });
+    }
+
+    /// A member whose zone is not known is in none.
+    @Override
+    public List<Set<NodeId>> acknowledgingZones() {
+        if (!needsTwoZones()) return List.of();
+        var zones = new TreeMap<String, Set<NodeId>>();
+        for (var member : detector.all().keySet())
+            zones.computeIfAbsent(zoneOf(member), _ -> new TreeSet<>()).add(member);
+        zones.remove("");
+        // Never none, which would switch the rule off: a node that was removed is no member.
+        return zones.isEmpty() ? List.of(Set.of()) : List.copyOf(zones.values());
+    }
+
+    /// Why a shard that these members keep takes no message now; empty if it does.
+    public Optional<String> refusal(Predicate<NodeId> keeps) {
+        if (!needsTwoZones()) return Optional.empty();
+        var own = settings().zone();
+        for (var member : detector.all().entrySet()) {
+            var zone = zoneOf(member.getKey());
+            boolean isHeard = member.getValue().state() != MemberHealth.State.DOWN;
+            if (isHeard && !zone.isEmpty() && !zone.equals(own) && keeps.test(member.getKey())) return Optional.empty();
+        }
+        return Optional.of("ack-zones = 2, and no replica outside of zone " + own
+                + " is heard: bring one back, or go on with one zone by 'trijet zone relax'");
+    }
+
+    @Override
+    public boolean isInLeaderZone(NodeId member) {
+        var preferred = settings().leaderZones();
+        return preferred.isEmpty() || preferred.contains(zoneOf(member));
+    }
+
+    @Override
+    public void forced(long nanos) {
+        slowness.forced(nanos);
+    }
+
+    /// What an operator should see to.
+    public List<String> warnings() {
+        var warnings = new ArrayList<String>();
+        slowness.warning().ifPresent(warnings::add);
+        if (isRelaxed())
+            warnings.add(
+                    "ack-zones = 2 is relaxed here, so messages may be in one zone only: 'trijet zone enforce' once another zone is in sync");
+        if (detector.all().keySet().stream().noneMatch(this::isInLeaderZone)
+                && detector.all().values().stream().allMatch(health -> health.state() == MemberHealth.State.ALIVE))
+            warnings.add(
+                    "no node is in leader-zones " + new TreeSet<>(settings().leaderZones()) + ": correct the names");
+        return warnings;
+    }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.site;
+
+import io.trijet.environment.Environment;
+import io.trijet.environment.Network;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.ReplicationMetric;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/// Exchanges `PeerReport`s with the other members, and measures the round trips to them.
+///
+/// Owned by the lane `node`; `zoneOf` may be called from any thread. A member of an earlier version does not listen on
+/// this channel: it gets a few reports after each connection, and no more unless it sends one.
+final class PeerReports implements Network.Receiver {
+    /// No shard can have this name.
+    static final String CHANNEL = "peer reports";
+
+    private static final int MOST_UNANSWERED = 10;
+
+    private final Environment environment;
+    private final Supplier<PeerReport.Standing> own;
+    private final Map<NodeId, Peer> connected = new TreeMap<>();
+    /// Both outlive a connection: a zone is needed most when it is dark.
+    private final Map<NodeId, String> zones = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> shortestTrips = new HashMap<>();
+
+    private static final class Peer {
+        final RecentDurations trips = new RecentDurations();
+        Optional<PeerReport> last = Optional.empty();
+        long heardNanos;
+        int unanswered;
+    }
+
+    /// A member's last report, and the round trip to it: now, and the shortest that was ever seen.
+    record Heard(NodeId member, PeerReport.Standing standing, long tripNanos, long shortestTripNanos) {}
+
+    PeerReports(Environment environment, Supplier<PeerReport.Standing> own) {
+        this.environment = environment;
+        this.own = own;
+    }
+
+    /// Empty if the member has not told one.
+    String zoneOf(NodeId member) {
+        return zones.getOrDefault(member, "");
+    }
+
+    /// Of the members that have reported since then.
+    List<Heard> heardSince(long nanos) {
+        var heard = new ArrayList<Heard>();
+        connected.forEach((member, peer) -> {
+            if (peer.last.isPresent() && peer.heardNanos - nanos >= 0)
+                heard.add(new Heard(
+                        member,
+                        peer.last.get().standing(),
+                        peer.trips.median(),
+                        shortestTrips.getOrDefault(member, 0L)));
+        });
+        return heard;
+    }
+
+    void sendToAll() {
+        connected.forEach(this::send);
+    }
+
+    private void send(NodeId member, Peer peer) {
+        if (peer.last.isEmpty() && peer.unanswered >= MOST_UNANSWERED) return;
+        if (peer.last.isEmpty()) peer.unanswered++;
+        long now = environment.clock().nanos();
+        long held = peer.last.isEmpty() ? RecentDurations.UNKNOWN : Math.max(0, now - peer.heardNanos);
+        var report = new PeerReport(now, peer.last.map(PeerReport::sentNanos).orElse(0L), held, own.get());
+        environment.network().send(member, CHANNEL, report.encode(), MemorySegment.NULL);
+    }
+
+    @Override
+    public void received(NodeId from, MemorySegment bytes) {
+        var report = PeerReport.decode(bytes);
+        var peer = connected.get(from);
+        if (report.isEmpty()) environment.meter().add(ReplicationMetric.MALFORMED, 1);
+        else if (peer != null) hear(from, peer, report.get());
+    }
+
+    private void hear(NodeId from, Peer peer, PeerReport report) {
+        long now = environment.clock().nanos();
+        peer.last = Optional.of(report);
+        peer.heardNanos = now;
+        zones.put(from, report.standing().zone());
+        long trip = now - report.echoNanos() - report.heldNanos();
+        if (report.heldNanos() == RecentDurations.UNKNOWN || trip < 0) return;
+        peer.trips.add(trip);
+        shortestTrips.merge(from, trip, Math::min);
+    }
+
+    /// It may be another process than before, and of another version.
+    @Override
+    public void connected(NodeId member) {
+        var peer = new Peer();
+        connected.put(member, peer);
+        send(member, peer);
+    }
+
+    @Override
+    public void lost(NodeId member) {
+        connected.remove(member);
+    }
+}

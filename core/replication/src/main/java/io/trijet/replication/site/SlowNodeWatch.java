@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.site;
+
+import io.trijet.environment.Environment;
+import io.trijet.replication.ReplicationMetric;
+import io.trijet.replication.detector.FailureDetector;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Measures this node, compares it with the others, and has it lead nothing while it is slow.
+///
+/// Owned by the lane `node`; `forced` and `warning` may be called from any thread.
+final class SlowNodeWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(SlowNodeWatch.class);
+    private static final String SOURCE = "slow node";
+
+    /// After so many rounds without a force, nothing is known of the disk any more.
+    private static final int IDLE_ROUNDS = 20;
+
+    private final FailureDetector detector;
+    private final Environment environment;
+    private final AtomicLong forcedNanos = new AtomicLong();
+    private final AtomicLong forcedCount = new AtomicLong();
+    private final RecentDurations disk = new RecentDurations();
+    private final RecentDurations loop = new RecentDurations();
+    private final SlowVerdict verdict = new SlowVerdict();
+    private long longestLagNanos;
+    private int idleRounds;
+    private long costNanos = RecentDurations.UNKNOWN;
+    private volatile Optional<String> warning = Optional.empty();
+
+    SlowNodeWatch(FailureDetector detector, Environment environment) {
+        this.detector = detector;
+        this.environment = environment;
+        environment.meter().set(ReplicationMetric.NODE_SLOW, 0);
+    }
+
+    void forced(long nanos) {
+        forcedNanos.addAndGet(nanos);
+        forcedCount.incrementAndGet();
+    }
+
+    /// A timer of the lane ran so late.
+    void lagged(long nanos) {
+        longestLagNanos = Math.max(longestLagNanos, nanos);
+    }
+
+    Optional<String> warning() {
+        return warning;
+    }
+
+    PeerReport.Standing standing(String zone) {
+        return new PeerReport.Standing(disk.median(), costNanos, verdict.state() != SlowVerdict.State.FIT, zone);
+    }
+
+    /// Ends a round of measurements.
+    void judge(List<PeerReports.Heard> heard, SiteSettings settings) {
+        sample();
+        int members = detector.all().size();
+        var peers = heard.stream().map(one -> peer(one, settings.zone())).toList();
+        var reading = SlowRule.read(new SlowRule.Facts(disk.median(), loop.median(), peers, members));
+        costNanos = reading.costNanos();
+        long excused = heard.stream().filter(one -> one.standing().isExcused()).count();
+        var before = verdict.state();
+        if (settings.yieldsWhenSlow())
+            verdict.next(
+                    reading, 2 * (excused + 1) >= members, environment.clock().nanos());
+        else verdict.forget();
+        warning = sentence(reading);
+        if (verdict.state() != before) announce();
+        environment
+                .meter()
+                .set(
+                        ReplicationMetric.NODE_SLOW,
+                        verdict.state() == SlowVerdict.State.SLOW
+                                ? verdict.cause().number()
+                                : 0);
+    }
+
+    private void sample() {
+        loop.add(longestLagNanos);
+        longestLagNanos = 0;
+        long count = forcedCount.getAndSet(0);
+        idleRounds = count == 0 ? Math.min(idleRounds + 1, IDLE_ROUNDS) : 0;
+        if (count > 0) disk.add(forcedNanos.getAndSet(0) / count);
+        else if (idleRounds == IDLE_ROUNDS) disk.clear();
+    }
+
+    /// The usual distance between two zones is no slowness.
+    private static SlowRule.Peer peer(PeerReports.Heard heard, String ownZone) {
+        var told = heard.standing();
+        boolean isFar =
+                !ownZone.isEmpty() && !told.zone().isEmpty() && !told.zone().equals(ownZone);
+        long trip = isFar && heard.tripNanos() != RecentDurations.UNKNOWN
+                ? heard.tripNanos() - heard.shortestTripNanos()
+                : heard.tripNanos();
+        return new SlowRule.Peer(trip, told.diskNanos(), told.costNanos());
+    }
+
+    private Optional<String> sentence(SlowRule.Reading reading) {
+        return switch (verdict.state()) {
+            case FIT -> Optional.empty();
+            case SLOW ->
+                reading.cause().isEmpty()
+                        ? warning
+                        : Optional.of("this node leads nothing because " + verdict.cause() + ": a commit would take "
+                                + reading.costNanos() / 1_000_000 + " ms here, and " + reading.usualNanos() / 1_000_000
+                                + " ms on most nodes");
+            case RESTING ->
+                Optional.of("this node was slow, and leads again in "
+                        + (verdict.restLeftNanos(environment.clock().nanos()) / 1_000_000_000 + 1) + " s");
+        };
+    }
+
+    private void announce() {
+        var state = verdict.state();
+        if (state == SlowVerdict.State.SLOW) {
+            environment.meter().add(ReplicationMetric.JUDGED_SLOW, 1);
+            LOG.warn("state={} why=\"{}\"", state, warning.orElseThrow());
+        } else LOG.info("state={}", state);
+        detector.yieldWhile(
+                SOURCE,
+                switch (state) {
+                    case FIT -> Optional.empty();
+                    case SLOW -> Optional.of(verdict.cause().toString());
+                    case RESTING -> Optional.of("it was slow lately");
+                });
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.site;
+
+import java.time.Duration;
+/// Turns the readings of `SlowRule` into a verdict that does not flap. Not thread-safe; has no clock.
+///
+/// A node becomes slow after several slow readings in a row. Once it is fast again it rests, for a time that doubles
+/// with each relapse, and only then leads again.
+
+final class SlowVerdict {
+    static final int READINGS_IN_A_ROW = 6;
+    static final long FIRST_REST_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final int MOST_DOUBLINGS = 6;
+
+    /// After so long without being slow, the next time is no relapse.
+    private static final long FORGIVEN_NANOS = Duration.ofHours(1).toNanos();
+
+    enum State {
+        FIT,
+        SLOW,
+        RESTING
+    }
+
+    private State state = State.FIT;
+    private SlowCause cause = SlowCause.DISK;
+    private int inARow;
+    private int relapses = -1;
+    /// When the present state began.
+    private long sinceNanos;
+
+    State state() {
+        return state;
+    }
+
+    /// Of the last time that it was slow.
+    SlowCause cause() {
+        return cause;
+    }
+
+    long restLeftNanos(long nowNanos) {
+        return sinceNanos + (FIRST_REST_NANOS << Math.min(relapses, MOST_DOUBLINGS)) - nowNanos;
+    }
+
+    /// `isNeeded`: so many others are slow or rest that they and this node would be no minority. A node that only
+    /// rests then leads again at once.
+    void next(SlowRule.Reading reading, boolean isNeeded, long nowNanos) {
+        boolean speaksAgainst =
+                state == State.SLOW ? reading.isFast() : reading.cause().isPresent();
+        inARow = speaksAgainst ? inARow + 1 : 0;
+        if (state == State.SLOW) {
+            cause = reading.cause().orElse(cause);
+            if (inARow >= READINGS_IN_A_ROW) enter(State.RESTING, nowNanos);
+        } else if (inARow >= READINGS_IN_A_ROW) {
+            cause = reading.cause().orElseThrow();
+            relapses = state == State.FIT && nowNanos - sinceNanos >= FORGIVEN_NANOS ? 0 : relapses + 1;
+            enter(State.SLOW, nowNanos);
+        } else if (state == State.RESTING && (isNeeded || restLeftNanos(nowNanos) <= 0)) {
+            enter(State.FIT, nowNanos);
+        }
+    }
+
+    /// The rule was switched off.
+    void forget() {
+        relapses = -1;
+        enter(State.FIT, 0);
+    }
+
+    private void enter(State next, long nowNanos) {
+        state = next;
+        sinceNanos = nowNanos;
+        inARow = 0;
+    }
+}

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.site.SiteSettings;
+import io.trijet.shard.config.NodeList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Keys for zones and for who leads. `docs/zones.md` shows what for.
+final class SiteKeys {
+    static final Key<String> ZONE = new Key<>(
+            "zone",
+            "",
+            "mode raft: the zone, machine room or rack of this node; the nodes of one fail together",
+            SiteKeys::zone);
+
+    static final Key<Boolean> ACK_ZONES = new Key<>(
+            "ack-zones",
+            "1",
+            "mode raft: 2 acknowledges a message only when it is also on disks in two zones; the same on all nodes",
+            SiteKeys::isTwo);
+
+    static final Key<Set<String>> LEADER_ZONES = new Key<>(
+                    "leader-zones",
+                    "",
+                    "mode raft: zones that are preferred to lead, as eu-1a,eu-1b; empty: all",
+                    SiteKeys::zones)
+            .live();
+
+    static final Key<Boolean> MAY_LEAD = new Key<>(
+                    "may-lead",
+                    "true",
+                    "mode raft: false has this node lead only until another one can take over",
+                    Keys::truth)
+            .live();
+
+    static final Key<Boolean> YIELD_WHEN_SLOW = new Key<>(
+                    "yield-when-slow",
+                    "true",
+                    "mode raft: a node that is several times slower than the others transfers its leads",
+                    Keys::truth)
+            .live();
+
+    private SiteKeys() {}
+
+    static List<Key<?>> all() {
+        return List.of(ZONE, ACK_ZONES, LEADER_ZONES, MAY_LEAD, YIELD_WHEN_SLOW);
+    }
+
+    static SiteSettings settings(Configuration values) {
+        if (values.get(ACK_ZONES) && values.get(Keys.MODE) != ReplicationMode.RAFT)
+            throw new IllegalArgumentException("ack-zones = 2 needs mode raft");
+        return new SiteSettings(
+                values.get(ZONE),
+                values.get(ACK_ZONES),
+                values.get(LEADER_ZONES),
+                values.get(MAY_LEAD),
+                values.get(YIELD_WHEN_SLOW));
+    }
+
+    private static String zone(String text) {
+        var zone = text.strip();
+        if (NodeList.Listed.faultOfRack(zone).isEmpty()) return zone;
+        throw new IllegalArgumentException(
+                "expected up to " + NodeList.Listed.MAX_RACK_CHARS + " letters, digits, dots, dashes or underscores");
+    }
+
+    private static Set<String> zones(String text) {
+        return Stream.of(text.split(",", -1))
+                .map(SiteKeys::zone)
+                .filter(zone -> !zone.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isTwo(String text) {
+        if (!text.strip().matches("[12]")) throw new IllegalArgumentException("expected 1 or 2");
+        return text.strip().equals("2");
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.integration.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.tree.SourceTree;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The drill of `docs/zones.md`, with its commands as they stand there: n0 and n1 are in one zone, n2 in another.
+@Tag("long")
+final class ZonesPageTest {
+    private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
+
+    /// What each command prints, all of which must end with 0.
+    private static String type(TestCluster cluster, String block) throws Exception {
+        var printed = new StringBuilder();
+        for (var line : block.lines().toList()) {
+            var said = cluster.trijet(line.substring("trijet ".length()).split(" ", -1));
+            assertThat(said).as(line).startsWith("0 ");
+            printed.append(said);
+        }
+        return printed.toString();
+    }
+
+    @Test
+    void the_larger_zone_goes_on_alone_after_one_command_and_goes_back_to_two() throws Exception {
+        var blocks = BLOCK.matcher(Files.readString(SourceTree.root().resolve("docs/zones.md")))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+        assertThat(blocks).hasSize(3);
+        try (var cluster =
+                TestCluster.raft().with("ack-zones", "2").with("zone", "east").format()) {
+            var small = cluster.node("n2").configFile();
+            Files.writeString(small, Files.readString(small).replace("zone = east", "zone = west"));
+            cluster.bringBack();
+            cluster.createTopic("drill", 1);
+            assertThat(type(cluster, blocks.get(0)))
+                    .contains(
+                            "zone east must not fail now",
+                            "without zone west, sends to broker-a, broker-b, broker-c fail");
+
+            cluster.kill("n2");
+            for (var node : List.of("n0", "n1")) cluster.awaitDown(node, "n2");
+            assertThat(cluster.trijet("send", "--topic", "drill"))
+                    .startsWith("1 ")
+                    .contains("acknowledged 0");
+            assertThat(cluster.trijet("status")).contains("no replica outside of zone east is heard");
+            assertThat(type(cluster, blocks.get(1))).contains("acknowledged 1");
+            assertThat(cluster.trijet("zone", "enforce")).startsWith("75 ");
+
+            cluster.launch("n2");
+            assertThat(type(cluster, blocks.get(2)))
+                    .contains("n0, n1, n2: an acknowledgement needs two zones", "acknowledged 1");
+            assertThat(cluster.trijet("status")).doesNotContain("relaxed");
+        }
+    }
+
+    @Test
+    void leads_follow_the_settings_and_a_new_node_brings_its_zone_into_the_list() throws Exception {
+        try (var cluster = TestCluster.raft().with("zone", "east").start()) {
+            assertThat(cluster.trijet("config", "set", "may-lead=false", "--node", "n1"))
+                    .startsWith("0 ");
+            TestCluster.await("n1 to lead nothing")
+                    .until(() -> cluster.replications("n1").stream().noneMatch(GroupAccount::leads));
+
+            var file = cluster.node(cluster.add(1).getFirst()).configFile();
+            Files.writeString(file, Files.readString(file).replace("zone = east", "zone = west"));
+            cluster.launch("n3");
+            assertThat(cluster.trijet("node", "add", cluster.at("n3"))).startsWith("0 ");
+
+            TestCluster.await("its zone in the list")
+                    .untilAsserted(() -> assertThat(cluster.get("n0", "/v1/voters")
+                                    .path("racks")
+                                    .toString())
+                            .contains("\"node\":\"n3\",\"rack\":\"west\""));
+            assertThat(cluster.trijet("config", "set", "leader-zones=west")).startsWith("0 ");
+            TestCluster.await("n3 to lead all that it keeps")
+                    .until(() -> cluster.replications("n3").stream()
+                            .allMatch(group -> group.leads() || group.role().equals("none")));
+        }
+    }
+}
