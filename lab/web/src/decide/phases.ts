@@ -64,7 +64,7 @@ function whyLate(millis: number, { group, from }: Failover, hasOthers: boolean):
   if (millis <= LONG_MILLIS) return '';
   if (millis > ROUTES_MILLIS) return `Until then the lab's own producer did not send, or not to ${group}.`;
   const whom = hasOthers ? 'sent to the other broker names' : `still turned to ${from}`;
-  return `Until then the lab's own producer ${whom}: the official client polls its routes every 30 s.`;
+  return `Until then the lab's own producer ${whom}: a client takes time to leave a node, without a load balancer up to its next route poll (30 s).`;
 }
 
 /** A node that has not told its part for so long will not. */

@@ -3,15 +3,17 @@ import type { LabState, Node, Operation } from '../contract/types';
 import { haltReason, type Situation } from '../decide/offers';
 import { isDrained, isRunning } from '../decide/seats';
 import { BUGS } from './bugs';
+import { DARK_ROOM } from './dark-room';
 import { ELECTION } from './election';
 import { LOG_CUT } from './log-cut';
 import { GROWTH } from './growth';
 import { isBug, stepOf, type Ask, type ClusterMission, type Mission, type Run } from './mission';
+import { SLOW_NODE } from './slow-node';
 import { isUp, onNode } from './steps';
 import { TWO_OF_THREE } from './two-of-three';
 
 /** In the order in which they are offered. */
-export const MISSIONS: readonly Mission[] = [...BUGS, ELECTION, LOG_CUT, TWO_OF_THREE, GROWTH];
+export const MISSIONS: readonly Mission[] = [...BUGS, ELECTION, LOG_CUT, TWO_OF_THREE, SLOW_NODE, DARK_ROOM, GROWTH];
 
 const OLD_NEWS = 'the lab does not answer';
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Group, LabState, Node, Operation, Replica, Verification } from '../contract/types';
 import { shownLeader, isRunning } from '../decide/seats';
-import { count, plural } from '../decide/words';
+import { count, duration, plural } from '../decide/words';
 import { text, type Ask, type Fact, type Scene, type Seen, type Step } from './mission';
 
 /** Steps that more than one mission has. */
@@ -95,6 +95,27 @@ export function startAgain(who: string, what: string): Step {
       events: events(scene),
     }),
   };
+}
+
+/** Ends all faults. */
+export function heal(title: string, what: string): Step {
+  return {
+    title,
+    what,
+    press: () => ({ label: title, calls: [{ method: 'DELETE', path: '/v1/faults' }], reason: null }),
+    isDone: ({ state }) => state.faults.length === 0 && areAllInSync(state),
+    seen: (scene) => ({ facts: [{ what: 'in sync', value: inSync(scene.state) }], sentence: '', events: events(scene) }),
+  };
+}
+
+/** How long ago the current step began. */
+export function sincePress({ state, run }: Scene): string {
+  return duration(state.atMillis - (run.pressedMillis ?? state.atMillis));
+}
+
+/** Every group has a leader, and that is another node. */
+export function isLedWithout(node: string, state: LabState): boolean {
+  return state.groups.every((group) => ![null, node].includes(shownLeader(group, state.nodes)));
 }
 
 export function inSync(state: LabState): string {

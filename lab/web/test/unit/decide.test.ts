@@ -221,7 +221,7 @@ describe('a switch', () => {
 
   test.each([
     [17, '17 ms', ''],
-    [8_020, '8.02 s', "Until then the lab's own producer sent to the other broker names: the official client polls its routes every 30 s."],
+    [8_020, '8.02 s', "Until then the lab's own producer sent to the other broker names: a client takes time to leave a node, without a load balancer up to its next route poll (30 s)."],
     [90_000, '1 min 30 s', "Until then the lab's own producer did not send, or not to g."],
   ])('of which the first acknowledgement came after %d ms says why that is long', (firstAcknowledgementMillis, value, why) => {
     expect(firstAcknowledgement({ ...failover, firstAcknowledgementMillis }, healthy())).toEqual({ value, why });

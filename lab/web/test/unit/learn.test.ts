@@ -45,7 +45,7 @@ describe('missions', () => {
   });
 
   test('all have a question with three answers, a place in the code and one on paper', () => {
-    expect(new Set(MISSIONS.map(({ id }) => id)).size).toBe(9);
+    expect(new Set(MISSIONS.map(({ id }) => id)).size).toBe(11);
     for (const { question, choices, places, papers } of MISSIONS) {
       expect(question.endsWith('?')).toBe(true);
       expect(new Set(choices).size).toBe(3);

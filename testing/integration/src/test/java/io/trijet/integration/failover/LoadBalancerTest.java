@@ -133,8 +133,7 @@ final class LoadBalancerTest {
         try (var cluster = behindIt().patient().growing().start();
                 var _ = haproxy(cluster);
                 var clients = new Clients(namesrv(cluster)).pollingEvery(NEVER)) {
-            assertThat(cluster.trijet("broker", "add", "broker-d", "--route-poll", "1"))
-                    .startsWith("0 ");
+            assertThat(cluster.trijet("broker", "add", "broker-d")).startsWith("0 ");
             cluster.createTopic("orders", 1);
             var producer = clients.producer();
             var sent = producer.send(message("orders", "new"), new MessageQueue("orders", "broker-d", 0));
