@@ -64,7 +64,7 @@ final class ZonesPageTest {
 
     @Test
     void leads_follow_the_settings_and_a_new_node_brings_its_zone_into_the_list() throws Exception {
-        try (var cluster = TestCluster.raft().with("zone", "east").start()) {
+        try (var cluster = TestCluster.raft().patient().with("zone", "east").start()) {
             assertThat(cluster.trijet("config", "set", "may-lead=false", "--node", "n1"))
                     .startsWith("0 ");
             TestCluster.await("n1 to lead nothing")
@@ -82,7 +82,8 @@ final class ZonesPageTest {
                             .contains("\"node\":\"n3\",\"rack\":\"west\""));
             assertThat(cluster.trijet("config", "set", "leader-zones=west")).startsWith("0 ");
             TestCluster.await("n3 to lead all that it keeps")
-                    .until(() -> cluster.replications("n3").stream()
+                    .untilAsserted(() -> assertThat(cluster.replications("n3"))
+                            .anyMatch(GroupAccount::leads)
                             .allMatch(group -> group.leads() || group.role().equals("none")));
         }
     }

@@ -75,10 +75,16 @@ final class AlertsTest {
                         .in(volume.resolve("cluster"))
                         .with("max-delayed-messages", "1")
                         .with("max-unacknowledged-count", "2")
-                        .start();
+                        .with(Map.of("zone", "east", "ack-zones", "2"))
+                        .format();
                 var prometheus = Prometheus.start(cluster.plan(), directory.resolve("of-cluster"));
                 var clients = new Clients(cluster.namesrv())) {
+            var other = cluster.node("n2").configFile();
+            Files.writeString(other, Files.readString(other).replace("zone = east", "zone = west"));
+            cluster.bringBack();
             awaitQuiet(prometheus);
+            assertThat(cluster.trijet("zone", "relax")).startsWith("0 ");
+            awaitFiring(prometheus, "TrijetZonesRelaxed");
             var producer = clients.producer();
             failToConsume(clients, producer, prometheus);
             delay(producer);
@@ -152,7 +158,7 @@ final class AlertsTest {
         long pid = cluster.process("n1").pid();
         var tracer = FsyncTracer.slow(pid, SLOW_MILLIS, directory.resolve("slow"), directory.resolve("strace.log"));
         try {
-            sendUntilFiring(prometheus, producer, "TrijetDiskSlow", "TrijetSendsRefused");
+            sendUntilFiring(prometheus, producer, "TrijetDiskSlow", "TrijetSendsRefused", "TrijetNodeSlow");
         } finally {
             tracer.end();
         }
