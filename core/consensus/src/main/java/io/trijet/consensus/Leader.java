@@ -62,8 +62,7 @@ final class Leader implements RoleState {
     void commit() {
         long reached = member.configuration().reached(positions, counting);
         if (!member.zones().isEmpty())
-            reached =
-                    Math.min(reached, Quorum.reachedInTwo(positions, counting, member.configuration(), member.zones()));
+            reached = Math.min(reached, Quorum.reachedInTwo(positions, member.configuration(), member.zones()));
         if (reached >= openedEnd && reached > member.committed()) member.commit(reached);
         confirmReads();
     }

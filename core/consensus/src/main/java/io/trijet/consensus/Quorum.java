@@ -29,17 +29,17 @@ final class Quorum {
         return found;
     }
 
-    /// The highest value that voters of two of these zones have reached; `Long.MIN_VALUE` if those that count are all
-    /// in one.
-    static long reachedInTwo(long[] values, MemberSet counting, VotingConfiguration voters, List<MemberSet> zones) {
+    /// The highest value that voters of two of these zones have reached; `Long.MIN_VALUE` if they are all in one.
+    /// This is about disks, not votes: a voter that lost its disk is admitted again by a commit, which may need its
+    /// zone.
+    static long reachedInTwo(long[] values, VotingConfiguration voters, List<MemberSet> zones) {
         long first = Long.MIN_VALUE;
         long second = Long.MIN_VALUE;
         for (int z = 0; z < zones.size(); z++) {
             var zone = zones.get(z);
             long best = Long.MIN_VALUE;
             for (int i = 0; i < zone.size(); i++)
-                if (counting.contains(zone.at(i)) && voters.contains(zone.at(i)))
-                    best = Math.max(best, values[zone.at(i)]);
+                if (voters.contains(zone.at(i))) best = Math.max(best, values[zone.at(i)]);
             second = Math.max(second, Math.min(first, best));
             first = Math.max(first, best);
         }

@@ -54,6 +54,19 @@ final class ZonesTest {
     }
 
     @Test
+    void the_only_node_of_a_zone_comes_back_with_an_empty_disk() {
+        var scene = Scene.inZones(3, TWO_ZONES);
+        scene.sendAcknowledged(3);
+        scene.kill(scene.member(1));
+        scene.member(1).wipe();
+        scene.start(scene.member(1));
+
+        scene.sendThrough(1);
+        scene.untilEqual();
+        scene.judge(Guarantee.KEPT);
+    }
+
+    @Test
     void an_operator_relaxes_it_and_that_outlasts_a_restart() {
         var scene = Scene.inZones(3, TWO_ZONES);
         scene.kill(scene.member(1));
