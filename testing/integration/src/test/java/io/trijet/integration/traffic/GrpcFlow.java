@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.ClientException;
@@ -20,6 +21,7 @@ import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.consumer.SimpleConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
+import org.apache.rocketmq.client.apis.producer.TransactionResolution;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -77,8 +79,7 @@ final class GrpcFlow implements AutoCloseable {
             var consumer = clients.simpleConsumer(group, topic, FilterExpression.SUB_ALL);
             receiver.execute(() -> receive(consumer));
         }
-        var producer =
-                clients.producer(topic, message -> MessageKind.resolution(Integer.parseInt(GrpcClients.body(message))));
+        var producer = clients.producer(topic, GrpcFlow::check);
         sending.launch(topic, number -> send(producer, number));
     }
 
@@ -183,5 +184,13 @@ final class GrpcFlow implements AutoCloseable {
     @Override
     public String toString() {
         return kind + " messages for a " + (isPush ? "push" : "simple") + " consumer";
+    }
+
+    /// Takes a moment, as a look into a database does. If a checker has answered before the official client waits for
+    /// it, the client blocks one of its few threads; with two streams, as during an upgrade, that can be all of
+    /// them.
+    private static TransactionResolution check(MessageView message) {
+        LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+        return MessageKind.resolution(Integer.parseInt(GrpcClients.body(message)));
     }
 }
