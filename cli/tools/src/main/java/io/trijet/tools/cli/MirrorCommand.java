@@ -33,7 +33,7 @@ public final class MirrorCommand implements Callable<Integer> {
     private static final Duration TELLS_EVERY = Duration.ofSeconds(10);
     private static final Duration LOOKS_EVERY = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final int LAST_TRIES = 5;
+    private static final int TRIES = 5;
     private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
 
     @Mixin
@@ -91,9 +91,16 @@ public final class MirrorCommand implements Callable<Integer> {
     @Option(names = "--to-user-file", paramLabel = "FILE", description = "the same for the destination")
     private Optional<Path> toUser = Optional.empty();
 
-    /// All queues together; `behindSeconds` is that of the slowest.
+    /// All queues together; `behindSeconds` is that of the slowest. `waiting` leaves out the `unknownQueues`.
     record Progress(
-            int topics, long copied, long bytes, long waiting, double behindSeconds, long gone, List<String> troubles) {
+            int topics,
+            long copied,
+            long bytes,
+            long waiting,
+            long unknownQueues,
+            double behindSeconds,
+            long gone,
+            List<String> troubles) {
         static Progress of(List<QueueStatus> queues) {
             return new Progress(
                     (int) queues.stream().map(QueueStatus::topic).distinct().count(),
@@ -102,6 +109,7 @@ public final class MirrorCommand implements Callable<Integer> {
                     queues.stream()
                             .mapToLong(queue -> Math.max(0, queue.waiting()))
                             .sum(),
+                    queues.stream().filter(queue -> queue.waiting() < 0).count(),
                     queues.stream().mapToLong(QueueStatus::behindMillis).max().orElse(0) / 1e3,
                     queues.stream().mapToLong(QueueStatus::gone).sum(),
                     queues.stream()
@@ -115,11 +123,13 @@ public final class MirrorCommand implements Callable<Integer> {
         String toText() {
             var text = String.format(
                     Locale.ROOT,
-                    "%d topics: %,d messages copied (%,.1f MiB), %,d wait, %.1f s behind",
+                    "%d topics: %,d messages copied (%,.1f MiB), %s, %.1f s behind",
                     topics,
                     copied,
                     bytes / (double) (1 << 20),
-                    waiting,
+                    unknownQueues == 0
+                            ? String.format(Locale.ROOT, "%,d wait", waiting)
+                            : "not known how many wait in " + unknownQueues + " queues",
                     behindSeconds);
             if (gone > 0) text += String.format(Locale.ROOT, ", %,d deleted at the source before their turn", gone);
             return troubles.isEmpty() ? text : text + "\n  " + String.join("\n  ", troubles);
@@ -131,11 +141,11 @@ public final class MirrorCommand implements Callable<Integer> {
         var wish = Failure.checked(
                 () -> new Mirror.Wish(name, topics, groups, bytesPerSecond),
                 "trijet mirror --help explains the options");
-        try (var mirror = Mirror.start(site(from, fromUser), site(to, toUser), wish)) {
+        try (var mirror = Mirror.start(site(from, fromUser), site(to, toUser), wish, output::tell)) {
             var hook = Thread.ofPlatform().unstarted(mirror::close);
             Runtime.getRuntime().addShutdownHook(hook);
             try {
-                if (mirror.look() == 0) output.tell("no topic of the source matches yet: " + topics);
+                if (patiently(mirror::look) == 0) output.tell("no topic of the source matches yet: " + topics);
                 run(mirror);
             } finally {
                 removeHook(hook);
@@ -171,15 +181,18 @@ public final class MirrorCommand implements Callable<Integer> {
             tell(mirror.status());
         }
         tell(mirror.status());
-        copyLastProgress(mirror);
+        // Nobody copies it later, so whoever takes over must hear if it fails.
+        patiently(() -> {
+            mirror.copyProgress();
+            return 0;
+        });
     }
 
-    /// Nobody copies it later, so whoever takes over must hear if it fails. An election is waited for.
-    private static void copyLastProgress(Mirror mirror) throws Failure, InterruptedException {
-        for (int left = LAST_TRIES - 1; ; left--) {
+    /// An election, or the route of a new topic, is waited for.
+    private static int patiently(Step step) throws Failure, InterruptedException {
+        for (int left = TRIES - 1; ; left--) {
             try {
-                mirror.copyProgress();
-                return;
+                return step.take();
             } catch (Failure e) {
                 if (left == 0) throw e;
                 Thread.sleep(BETWEEN_TRIES);

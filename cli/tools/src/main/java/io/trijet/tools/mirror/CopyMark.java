@@ -44,6 +44,13 @@ record CopyMark(String mirror, String brokerName, int queueId, long offset) {
         }
     }
 
+    static QueueScan.Entry entry(MessageExt message) {
+        var stored = message.getProperty(STORED_AT);
+        boolean isTold = stored != null && stored.matches("[0-9]{1,18}");
+        return new QueueScan.Entry(
+                message.getQueueOffset(), isTold ? Long.parseLong(stored) : message.getStoreTimestamp(), of(message));
+    }
+
     /// The original with its body, keys, tag and its application's properties, marked.
     static Message copy(MessageExt original, String mirror) {
         var copy = new Message(original.getTopic(), original.getBody());
@@ -62,7 +69,11 @@ record CopyMark(String mirror, String brokerName, int queueId, long offset) {
 
     /// Whether the original lies in that queue, and the same mirror copied it.
     boolean isFrom(String mirror, MessageQueue queue) {
-        return this.mirror.equals(mirror) && brokerName.equals(queue.getBrokerName()) && queueId == queue.getQueueId();
+        return this.mirror.equals(mirror) && names(queue);
+    }
+
+    boolean names(MessageQueue queue) {
+        return brokerName.equals(queue.getBrokerName()) && queueId == queue.getQueueId();
     }
 
     @Override

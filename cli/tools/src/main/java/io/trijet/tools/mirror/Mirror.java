@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.mirror;
 
-import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.name.Names;
 import io.trijet.tools.exit.ExitCode;
@@ -10,26 +9,29 @@ import io.trijet.tools.mirror.QueueCopier.Ends;
 import io.trijet.tools.mirror.QueueReader.UnreadableException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.message.MessageQueue;
 
 /// Running copy of one cluster's topics in another. Any thread.
 public final class Mirror implements AutoCloseable {
-    private static final int MOST_BYTES = 4 << 20;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Duration ROUTED_WITHIN = Duration.ofSeconds(10);
-    private static final Duration POLL = Duration.ofMillis(200);
 
     private final MirrorSite origin;
     private final MirrorSite destination;
     private final Wish wish;
     private final NamePattern topics;
     private final Ends ends;
+    private final TopicCopier topicCopier;
     private final ProgressCopier progress;
+    private final Map<MessageQueue, CopyRanges> copiesByTarget = new HashMap<>();
     private final Map<MessageQueue, QueueCopier> copiers = new ConcurrentHashMap<>();
     private final List<Thread> threads = new ArrayList<>();
 
@@ -46,13 +48,14 @@ public final class Mirror implements AutoCloseable {
         }
     }
 
-    private Mirror(MirrorSite origin, MirrorSite destination, Wish wish, Ends ends) {
+    private Mirror(MirrorSite origin, MirrorSite destination, Wish wish, Ends ends, Consumer<String> notes) {
         this.origin = origin;
         this.destination = destination;
         this.wish = wish;
         this.ends = ends;
         topics = NamePattern.of(wish.topics());
-        progress = new ProgressCopier(origin.admin(), destination.admin(), ends, NamePattern.of(wish.groups()));
+        topicCopier = new TopicCopier(destination.admin(), notes);
+        progress = new ProgressCopier(destination.admin(), ends, NamePattern.of(wish.groups()), notes);
     }
 
     /// The consumer group by which the source shows how far a mirror is.
@@ -60,14 +63,16 @@ public final class Mirror implements AutoCloseable {
         return "trijet-mirror-" + mirror;
     }
 
-    /// Copies nothing before `look`.
-    public static Mirror start(MirrorSite origin, MirrorSite destination, Wish wish) throws Failure {
+    /// Copies nothing before `look`. `notes` hears what an operator should know.
+    public static Mirror start(MirrorSite origin, MirrorSite destination, Wish wish, Consumer<String> notes)
+            throws Failure {
         var group = group(wish.name());
         var source = QueueReader.start(origin, group);
         var target = QueueReader.start(destination, group + "-target");
         var producer = new DefaultMQProducer(group, destination.hook());
         producer.setNamesrvAddr(destination.nameServers());
-        producer.setMaxMessageSize(MOST_BYTES);
+        // The client would compare the body before it compresses it. The destination decides.
+        producer.setMaxMessageSize(Integer.MAX_VALUE);
         producer.setSendMsgTimeout((int) PATIENCE.toMillis());
         try {
             producer.start();
@@ -78,22 +83,28 @@ public final class Mirror implements AutoCloseable {
                     ExitCode.UNREACHABLE, "the client does not start: " + e.getMessage(), "is --to right?", e);
         }
         var ends = new Ends(wish.name(), origin, source, target, producer, new Throttle(wish.bytesPerSecond()));
-        return new Mirror(origin, destination, wish, ends);
+        return new Mirror(origin, destination, wish, ends, notes);
     }
 
     /// Begins with topics and queues that are new at the source. Returns how many topics are copied now.
     public int look() throws Failure, InterruptedException {
-        int count = 0;
-        for (var topic : origin.admin().topics()) {
-            if (!isWanted(topic)) continue;
-            count++;
-            try {
-                look(topic);
-            } catch (UnreadableException e) {
-                throw new Failure(ExitCode.TRY_AGAIN, topic.name() + ": " + e.getMessage(), "try again in a moment", e);
+        var wanted = origin.admin().topics().stream().filter(this::isWanted).toList();
+        try {
+            var grown = new LinkedHashMap<TopicConfig, Collection<MessageQueue>>();
+            for (var topic : wanted) {
+                var queues = ends.source().queues(topic.name());
+                if (!copiers.keySet().containsAll(queues)) grown.put(topic, queues);
             }
+            topicCopier.ensure(List.copyOf(grown.keySet()));
+            for (var topic : grown.entrySet())
+                QueuePairs.of(
+                                topic.getValue(),
+                                ends.target().queues(topic.getKey().name()))
+                        .forEach(this::begin);
+        } catch (UnreadableException e) {
+            throw new Failure(ExitCode.TRY_AGAIN, String.valueOf(e.getMessage()), "try again in a moment", e);
         }
-        return count;
+        return wanted.size();
     }
 
     private boolean isWanted(TopicConfig topic) {
@@ -105,35 +116,11 @@ public final class Mirror implements AutoCloseable {
                 && !Names.isDeadLetterTopic(name);
     }
 
-    private void look(TopicConfig topic) throws Failure, UnreadableException, InterruptedException {
-        var queues = ends.source().queues(topic.name());
-        if (copiers.keySet().containsAll(queues)) return;
-        ensureTopic(topic);
-        QueuePairs.of(queues, ends.target().queues(topic.name())).forEach(this::begin);
-    }
-
-    private void ensureTopic(TopicConfig topic) throws Failure, InterruptedException {
-        if (isRouted(topic.name())) return;
-        destination.admin().createTopic(topic.name(), topic.writeQueues(), Permission.READ_WRITE);
-        long deadline = System.nanoTime() + ROUTED_WITHIN.toNanos();
-        while (!isRouted(topic.name()) && System.nanoTime() - deadline < 0) Thread.sleep(POLL);
-    }
-
-    private boolean isRouted(String topic) throws Failure {
-        try {
-            return !destination.admin().route(topic).queues().isEmpty();
-        } catch (Failure e) {
-            if (e.code() == ExitCode.NO) return false;
-            throw e;
-        }
-    }
-
     private synchronized void begin(MessageQueue from, MessageQueue to) {
         if (copiers.containsKey(from)) return;
-        var copier = new QueueCopier(ends, from, to);
+        var copier = new QueueCopier(ends, from, to, copiesByTarget.computeIfAbsent(to, _ -> new CopyRanges()));
         copiers.put(from, copier);
-        threads.add(
-                Thread.ofPlatform().name("copy-" + from.getTopic()).daemon(true).start(copier::run));
+        threads.add(Thread.ofVirtual().name("copy-" + from.getTopic()).start(copier::run));
     }
 
     /// Lets the destination's consumer groups go on where the source's are, but for those with consumers there.

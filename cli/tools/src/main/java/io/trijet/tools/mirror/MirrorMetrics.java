@@ -12,14 +12,17 @@ import java.util.TreeMap;
 
 /// Figures of a mirror as Prometheus reads them, in a file for the textfile collector of its `node_exporter`.
 public record MirrorMetrics(Path file, String mirror) {
-    /// Sums of a topic's queues; `behindMillis` is that of the slowest.
-    private record Sums(long copied, long bytes, long waiting, long behindMillis, long gone) {
+    /// Sums of a topic's queues; the times are those of the slowest. `waiting` is -1 if it is unknown for one queue.
+    private record Sums(long copied, long bytes, long waiting, long behindMillis, long succeededMillis, long gone) {
+        private static final Sums NONE = new Sums(0, 0, 0, 0, Long.MAX_VALUE, 0);
+
         private Sums plus(QueueStatus queue) {
             return new Sums(
                     copied + queue.copied(),
                     bytes + queue.bytes(),
-                    waiting + Math.max(0, queue.waiting()),
+                    waiting < 0 || queue.waiting() < 0 ? -1 : waiting + queue.waiting(),
                     Math.max(behindMillis, queue.behindMillis()),
+                    Math.min(succeededMillis, queue.succeededMillis()),
                     gone + queue.gone());
         }
     }
@@ -39,8 +42,7 @@ public record MirrorMetrics(Path file, String mirror) {
         var topics = new TreeMap<String, Sums>();
         for (var queue : queues)
             topics.put(
-                    queue.topic(),
-                    topics.getOrDefault(queue.topic(), new Sums(0, 0, 0, 0, 0)).plus(queue));
+                    queue.topic(), topics.getOrDefault(queue.topic(), Sums.NONE).plus(queue));
         var text = new StringBuilder();
         add(
                 text,
@@ -50,14 +52,27 @@ public record MirrorMetrics(Path file, String mirror) {
                 "Messages copied since the mirror was started.",
                 Sums::copied);
         add(text, topics, "copied_bytes_total", "counter", "Bytes copied since the mirror was started.", Sums::bytes);
-        add(text, topics, "waiting_messages", "gauge", "Messages that are yet to be copied.", Sums::waiting);
+        add(
+                text,
+                topics,
+                "waiting_messages",
+                "gauge",
+                "Messages that are yet to be copied; NaN while the source cannot be read.",
+                sums -> sums.waiting() < 0 ? "NaN" : sums.waiting());
         add(
                 text,
                 topics,
                 "behind_seconds",
                 "gauge",
-                "Age of the newest message that was copied, while others wait.",
+                "Age of the oldest message that waits, or may wait while the source cannot be read.",
                 sums -> sums.behindMillis() / 1e3);
+        add(
+                text,
+                topics,
+                "last_success_timestamp_seconds",
+                "gauge",
+                "When every queue was last read, and what was read was copied; 0 before that.",
+                sums -> sums.succeededMillis() / 1_000);
         add(
                 text,
                 topics,

@@ -6,17 +6,18 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import io.trijet.tools.mirror.ProgressSearch.Copy;
+import io.trijet.tools.mirror.ProgressSearch.Stop;
 import io.trijet.tools.mirror.QueueCopier.Ends;
 import io.trijet.tools.mirror.QueueReader.UnreadableException;
 import io.trijet.tools.wire.ClusterAdmin;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Translates how far consumer groups are, from offsets of the source to those of the copies (`ProgressSearch`).
@@ -28,8 +29,15 @@ final class ProgressCopier {
     private final ClusterAdmin destination;
     private final Ends ends;
     private final NamePattern groups;
+    private final Consumer<String> notes;
     /// The source's offsets that were translated when all before them was copied.
     private final Map<String, Map<MessageQueue, Long>> done = new HashMap<>();
+
+    private final Map<Reading, ConsumedCopies> consumedCopies = new HashMap<>();
+    private final Set<Reading> told = new HashSet<>();
+
+    /// A group in a queue of the destination.
+    private record Reading(String group, MessageQueue target) {}
 
     /// Where a group is in a queue of the source, which `copier` copies.
     private record Place(QueueCopier copier, long nextOffset) {
@@ -42,8 +50,9 @@ final class ProgressCopier {
         }
     }
 
-    ProgressCopier(ClusterAdmin origin, ClusterAdmin destination, Ends ends, NamePattern groups) {
-        this.origin = origin;
+    ProgressCopier(ClusterAdmin destination, Ends ends, NamePattern groups, Consumer<String> notes) {
+        origin = ends.origin().admin();
+        this.notes = notes;
         this.destination = destination;
         this.ends = ends;
         this.groups = groups;
@@ -83,11 +92,23 @@ final class ProgressCopier {
             boolean isCopied = places.stream().allMatch(Place::isCopied);
             var target = queue(places.getFirst().copier.to());
             var known = there.getOrDefault(target, NO_PROGRESS);
-            long next = translate(places, known.oldestOffset());
+            var reading = new Reading(group.name(), target);
+            var stop = translate(reading, places, here, known.oldestOffset());
             // A group that pops there goes on behind all that it was given.
-            if (next >= known.pullOffset()) destination.commit(group.name(), target, next);
-            if (isCopied) places.forEach(place -> translated.put(place.source(), place.nextOffset));
+            if (stop.nextOffset() >= known.pullOffset()) destination.commit(group.name(), target, stop.nextOffset());
+            if (stop.isHeld()) tellHeld(reading, stop.nextOffset());
+            else if (isCopied) places.forEach(place -> translated.put(place.source(), place.nextOffset));
         }
+    }
+
+    /// With mirrors in both directions most rounds end at a message that is still on its way, so it is told once.
+    private void tellHeld(Reading reading, long offset) {
+        if (!told.add(reading)) return;
+        var queue = reading.target;
+        notes.accept("group " + reading.group + " stays at offset " + offset + " of " + queue.topic() + " "
+                + queue.brokerName() + "/" + queue.queueId()
+                + " at the destination: it has consumed that message at neither site."
+                + " It gets all that follows, also what it has consumed at the source");
     }
 
     /// At the oldest message that is not consumed: a group that pops acknowledges in any order.
@@ -110,7 +131,8 @@ final class ProgressCopier {
     }
 
     /// Where the group goes on in the one queue that these go into; not before `known`, where it is there.
-    private long translate(List<Place> places, long known) throws Failure, InterruptedException {
+    private Stop translate(Reading reading, List<Place> places, Map<MessageQueue, Progress> here, long known)
+            throws Failure, InterruptedException {
         var target = places.getFirst().copier.to();
         try {
             // Before the sources' ends: whatever lies below it has an original below those.
@@ -122,28 +144,32 @@ final class ProgressCopier {
                 sources.add(new ProgressSearch.Source(
                         mark -> mark.isFrom(ends.mirror(), from), place.nextOffset, isConsumed));
             }
-            return new ProgressSearch((from, before, wanted) -> firstCopy(target, from, before, wanted))
-                    .nextOffset(sources, Math.max(known, ends.target().begin(target)), end);
+            var search = new ProgressSearch(
+                    ends.target().scan(target), places.getFirst().copier.copies());
+            return search.stop(
+                    sources,
+                    others(reading, target, here),
+                    Math.max(known, ends.target().begin(target)),
+                    end);
         } catch (UnreadableException e) {
             throw new Failure(ExitCode.TRY_AGAIN, target + ": " + e.getMessage(), "try again in a moment", e);
         }
     }
 
-    /// A replica that does not have it yet must not make it seem that there is none.
-    private Optional<Copy> firstCopy(
-            org.apache.rocketmq.common.message.MessageQueue queue, long from, long end, Predicate<CopyMark> wanted)
-            throws UnreadableException, InterruptedException {
-        for (long at = from; at < end; ) {
-            var read = ends.target().read(queue, at);
-            for (var message : QueueReader.found(read)) {
-                var mark = CopyMark.of(message).filter(wanted);
-                if (mark.isPresent() && message.getQueueOffset() < end)
-                    return Optional.of(new Copy(message.getQueueOffset(), mark.get()));
-            }
-            if (read.getNextBeginOffset() <= at) throw new UnreadableException("offset " + at + " is not served yet");
-            at = read.getNextBeginOffset();
-        }
-        return Optional.empty();
+    /// Looks in the source's queue with which a mirror in the other direction pairs the target.
+    private ProgressSearch.Others others(
+            Reading reading, org.apache.rocketmq.common.message.MessageQueue target, Map<MessageQueue, Progress> here) {
+        var topic = target.getTopic();
+        var partner = QueuePairs.of(
+                        ends.target().knownQueues(topic), ends.source().knownQueues(topic))
+                .get(target);
+        if (partner == null) return _ -> false;
+        var there = new ConsumedCopies.Origin(
+                ends.source().scan(partner),
+                here.getOrDefault(queue(partner), NO_PROGRESS).oldestOffset(),
+                millis -> ends.source().offsetAt(partner, millis));
+        var copies = consumedCopies.computeIfAbsent(reading, _ -> new ConsumedCopies(mark -> mark.names(target)));
+        return message -> copies.has(message, there);
     }
 
     private static MessageQueue queue(org.apache.rocketmq.common.message.MessageQueue queue) {

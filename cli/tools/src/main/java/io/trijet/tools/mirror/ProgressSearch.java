@@ -2,66 +2,72 @@
 package io.trijet.tools.mirror;
 
 import io.trijet.tools.mirror.QueueReader.UnreadableException;
+import io.trijet.tools.mirror.QueueScan.Entry;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Finds where a consumer group goes on in a queue of copies: behind the copies that it has consumed at the source,
-/// and never behind one that it has not.
+/// Finds where a consumer group goes on in a queue of the destination: at the first message that it has consumed at
+/// neither site.
 ///
-/// The copies of each source queue keep the order of their originals and say where these are. So they are found by
-/// binary search, whatever else was sent to the queue. Where several queues go into one, the slowest decides.
+/// The copies of each source queue keep the order of their originals and say where these are, so the first that is not
+/// consumed is found by binary search. Where several queues go into one, the slowest decides. Whatever else lies before
+/// that copy is passed only if the group has consumed it at the source.
 final class ProgressSearch {
-    /// A copy at `queueOffset` of the destination's queue.
-    record Copy(long queueOffset, CopyMark mark) {}
-
-    /// Reads the destination's queue.
-    interface Copies {
-        /// The first that is `wanted` at `from` or behind it, and before `end`.
-        Optional<Copy> first(long from, long end, Predicate<CopyMark> wanted)
-                throws UnreadableException, InterruptedException;
-    }
-
     /// A queue of the source, in which the group wants `nextOffset`. `isConsumed`: that is the queue's end, which
     /// saves a long search for copies that are not there.
     record Source(Predicate<CopyMark> owns, long nextOffset, boolean isConsumed) {}
 
-    /// `consumedEnd` is right behind the last copy that is consumed, `unconsumed` at the first that is not. Where
-    /// there is none, they are the beginning and the end of what was searched.
-    private record Border(long consumedEnd, long unconsumed) {}
+    /// Whether the group has consumed, at the source, a message that this mirror did not bring.
+    interface Others {
+        boolean isConsumed(Entry message) throws UnreadableException, InterruptedException;
+    }
 
-    private final Copies copies;
+    /// `isHeld`: the message there is not of this mirror.
+    record Stop(long nextOffset, boolean isHeld) {}
 
-    ProgressSearch(Copies copies) {
+    private final QueueScan queue;
+    private final CopyRanges copies;
+
+    ProgressSearch(QueueScan queue, CopyRanges copies) {
+        this.queue = queue;
         this.copies = copies;
     }
 
     /// At `begin` or behind it. Only what lies before `end` is looked at.
-    long nextOffset(List<Source> sources, long begin, long end) throws UnreadableException, InterruptedException {
-        long limit = end;
-        for (var source : sources) {
-            if (!source.isConsumed) limit = border(source.owns, source.nextOffset, begin, limit).unconsumed;
+    Stop stop(List<Source> sources, Others others, long begin, long end)
+            throws UnreadableException, InterruptedException {
+        long limit = Math.max(begin, end);
+        for (var source : sources) if (!source.isConsumed) limit = firstUnconsumed(source, begin, limit);
+        for (long at = copies.skip(begin); at < limit; at = copies.skip(at)) {
+            var next = queue.first(at, limit, _ -> true);
+            if (next.isEmpty()) break;
+            var entry = next.get();
+            at = entry.offset() + 1;
+            if (sources.stream().anyMatch(source -> isOf(source, entry))) copies.add(entry.offset(), at);
+            else if (!others.isConsumed(entry)) return new Stop(entry.offset(), true);
         }
-        Predicate<CopyMark> ofAny = mark -> sources.stream().anyMatch(source -> source.owns.test(mark));
-        return border(ofAny, Long.MAX_VALUE, begin, limit).consumedEnd;
+        return new Stop(limit, false);
     }
 
-    /// Of the copies that are `wanted`, those count as consumed whose originals lie before `nextOffset`.
-    private Border border(Predicate<CopyMark> wanted, long nextOffset, long begin, long end)
-            throws UnreadableException, InterruptedException {
+    private static boolean isOf(Source source, Entry entry) {
+        return entry.mark().filter(source.owns).isPresent();
+    }
+
+    /// `end` if there is none.
+    private long firstUnconsumed(Source source, long begin, long end) throws UnreadableException, InterruptedException {
         long low = begin;
         long high = end;
         long unconsumed = end;
         while (low < high) {
             long middle = (low + high) >>> 1;
-            var copy = copies.first(middle, high, wanted);
-            if (copy.isPresent() && copy.get().mark.offset() < nextOffset) {
-                low = copy.get().queueOffset + 1;
+            var copy = queue.first(middle, high, entry -> isOf(source, entry));
+            if (copy.isPresent() && copy.get().mark().orElseThrow().offset() < source.nextOffset) {
+                low = copy.get().offset() + 1;
             } else {
                 high = middle;
-                if (copy.isPresent()) unconsumed = copy.get().queueOffset;
+                if (copy.isPresent()) unconsumed = copy.get().offset();
             }
         }
-        return new Border(low, unconsumed);
+        return unconsumed;
     }
 }

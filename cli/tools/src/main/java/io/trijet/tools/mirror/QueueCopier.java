@@ -17,12 +17,12 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 
-/// Copies one queue to another, in order, on a thread of its own.
+/// Copies one queue to another, in order, on a virtual thread of its own.
 ///
 /// Every copy says where it is from. So whoever begins, or does not know what became of a send, looks at the last
 /// copies in the target, and sends only what is not there.
 final class QueueCopier {
-    /// The official client sends at most 4 MiB at once.
+    /// Of messages as they are sent: a batch is never compressed, and brokers take 4 MiB by default.
     private static final int BATCH_BYTES = 1 << 20;
     /// How far back the last copies are looked for, among what others sent to the queue.
     private static final long LOOKS_BACK = 2_000;
@@ -33,15 +33,15 @@ final class QueueCopier {
     private final Ends ends;
     private final MessageQueue from;
     private final MessageQueue to;
+    private final CopyRanges copies;
     private volatile long next = -1;
     private final LongAdder copied = new LongAdder();
     private final LongAdder copiedBytes = new LongAdder();
     private final LongAdder gone = new LongAdder();
-    /// -1 before it is known.
-    private volatile long waiting = -1;
-    private volatile long lastStoredMillis;
+    private final Backlog backlog = new Backlog(System.currentTimeMillis());
     private volatile String trouble = "";
     private long committedNanos = System.nanoTime();
+    private int mostAtOnce = BATCH_BYTES;
 
     /// What all copiers of a mirror share. `mirror` is its name.
     record Ends(
@@ -52,7 +52,9 @@ final class QueueCopier {
             DefaultMQProducer producer,
             Throttle throttle) {}
 
-    QueueCopier(Ends ends, MessageQueue from, MessageQueue to) {
+    /// `copies` is shared by all that copy to that queue.
+    QueueCopier(Ends ends, MessageQueue from, MessageQueue to, CopyRanges copies) {
+        this.copies = copies;
         this.ends = ends;
         this.from = from;
         this.to = to;
@@ -63,10 +65,9 @@ final class QueueCopier {
         try {
             next = retried(this::firstOffset);
             while (true) {
-                long after = retried(this::copySome);
-                boolean isDue = System.nanoTime() - committedNanos > COMMITS_EVERY_NANOS;
-                next = after;
-                if (isDue) commit();
+                next = retried(this::copySome);
+                backlog.succeeded(next, System.currentTimeMillis());
+                if (System.nanoTime() - committedNanos > COMMITS_EVERY_NANOS) commit();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -87,6 +88,7 @@ final class QueueCopier {
                 trouble = "";
                 return result;
             } catch (UnreadableException e) {
+                backlog.lostSight();
                 trouble = String.valueOf(e.getMessage());
                 Thread.sleep(RESTS_AFTER_TROUBLE);
             }
@@ -127,29 +129,44 @@ final class QueueCopier {
     private long copySome() throws UnreadableException, InterruptedException {
         var read = ends.source().read(from, next);
         if (read.getPullStatus() == PullStatus.NO_NEW_MSG) {
-            waiting = 0;
+            backlog.saw(next, next);
+            backlog.succeeded(next, System.currentTimeMillis());
             read = ends.source().await(from, next);
         }
+        backlog.saw(next, read.getMaxOffset());
         long after = read.getNextBeginOffset();
         if (read.getPullStatus() == PullStatus.OFFSET_ILLEGAL) {
             gone.add(Math.max(0, after - next));
             return after;
         }
         var originals = new ArrayList<>(found(read));
-        long bytes = bytes(originals);
+        if (!originals.isEmpty()) backlog.waitsSince(originals.getFirst().getStoreTimestamp());
+        long bytes = sentBytes(originals);
         while (read.getPullStatus() == PullStatus.FOUND && bytes < BATCH_BYTES && after < read.getMaxOffset()) {
             read = ends.source().read(from, after);
+            // What the source has deleted meanwhile is counted in the next round.
+            if (read.getPullStatus() != PullStatus.FOUND) break;
+            backlog.saw(next, read.getMaxOffset());
             originals.addAll(found(read));
-            bytes += bytes(found(read));
-            after = Math.max(after, read.getNextBeginOffset());
+            bytes += sentBytes(found(read));
+            after = read.getNextBeginOffset();
         }
         copy(originals);
-        noteCopied(originals, Math.max(0, read.getMaxOffset() - after));
+        copied.add(originals.size());
+        copiedBytes.add(originals.stream().mapToLong(MessageExt::getStoreSize).sum());
+        if (!originals.isEmpty()) backlog.waitsSince(originals.getLast().getStoreTimestamp());
         return after;
     }
 
-    private static long bytes(List<MessageExt> messages) {
-        return messages.stream().mapToLong(MessageExt::getStoreSize).sum();
+    /// Roughly, with the body as the client has unpacked it.
+    private static long sentBytes(List<? extends Message> messages) {
+        long bytes = 0;
+        for (var message : messages) {
+            bytes += message.getBody().length;
+            for (var property : message.getProperties().entrySet())
+                bytes += property.getKey().length() + property.getValue().length() + 2;
+        }
+        return bytes;
     }
 
     /// What is a copy itself stays where it is: else two mirrors would send it to and fro.
@@ -158,26 +175,45 @@ final class QueueCopier {
         long bytes = 0;
         for (var original : originals) {
             if (CopyMark.of(original).isPresent()) continue;
-            if (!batch.isEmpty() && bytes + original.getStoreSize() > BATCH_BYTES) {
+            var copy = CopyMark.copy(original, ends.mirror());
+            long size = sentBytes(List.of(copy));
+            if (!batch.isEmpty() && bytes + size > BATCH_BYTES) {
                 send(batch, bytes);
                 batch.clear();
                 bytes = 0;
             }
-            batch.add(CopyMark.copy(original, ends.mirror()));
-            bytes += original.getStoreSize();
+            batch.add(copy);
+            bytes += size;
         }
         if (!batch.isEmpty()) send(batch, bytes);
     }
 
-    /// Returns once all are acknowledged.
+    /// Returns once all are acknowledged. After each failure it sends half as many at once: the destination may take
+    /// only smaller requests.
     private void send(List<Message> batch, long bytes) throws InterruptedException {
         ends.throttle().take(bytes);
         var left = List.copyOf(batch);
         while (!left.isEmpty()) {
-            trouble = trySend(left);
-            if (trouble.isEmpty()) return;
+            int count = Math.min(mostAtOnce, left.size());
+            trouble = trySend(left.subList(0, count));
+            if (trouble.isEmpty()) {
+                left = left.subList(count, left.size());
+                if (count == mostAtOnce) mostAtOnce += 1 + mostAtOnce / 16;
+                continue;
+            }
+            mostAtOnce = Math.max(1, count / 2);
             Thread.sleep(RESTS_AFTER_TROUBLE);
+            lookAtSource();
             left = missing(left);
+        }
+    }
+
+    /// More comes while nothing can be sent.
+    private void lookAtSource() throws InterruptedException {
+        try {
+            backlog.saw(next, ends.source().end(from));
+        } catch (UnreadableException e) {
+            backlog.lostSight();
         }
     }
 
@@ -187,9 +223,11 @@ final class QueueCopier {
             var result = messages.size() == 1
                     ? ends.producer().send(messages.getFirst(), to)
                     : ends.producer().send(messages, to);
-            return result.getSendStatus() == SendStatus.SEND_OK
-                    ? ""
-                    : result.getSendStatus().name();
+            if (result.getSendStatus() != SendStatus.SEND_OK)
+                return result.getSendStatus().name();
+            if (to.equals(result.getMessageQueue()))
+                copies.add(result.getQueueOffset(), result.getQueueOffset() + messages.size());
+            return "";
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) { // The client declares and throws anything.
@@ -222,25 +260,18 @@ final class QueueCopier {
         }
     }
 
-    private void noteCopied(List<MessageExt> messages, long left) {
-        copied.add(messages.size());
-        copiedBytes.add(bytes(messages));
-        waiting = left;
-        lastStoredMillis =
-                messages.isEmpty() ? lastStoredMillis : messages.getLast().getStoreTimestamp();
-    }
-
     /// Any thread.
     QueueStatus status() {
-        long behind = waiting > 0 && lastStoredMillis > 0 ? System.currentTimeMillis() - lastStoredMillis : 0;
+        var lag = backlog.lag(System.currentTimeMillis());
         return new QueueStatus(
                 from.getTopic(),
                 from.getBrokerName(),
                 from.getQueueId(),
                 copied.sum(),
                 copiedBytes.sum(),
-                waiting,
-                Math.max(0, behind),
+                lag.waiting(),
+                lag.behindMillis(),
+                lag.succeededMillis(),
                 gone.sum(),
                 trouble);
     }
@@ -251,6 +282,10 @@ final class QueueCopier {
 
     MessageQueue to() {
         return to;
+    }
+
+    CopyRanges copies() {
+        return copies;
     }
 
     /// Offset in the source up to which all is copied; negative before that is known.

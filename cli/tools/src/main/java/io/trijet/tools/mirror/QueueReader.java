@@ -5,6 +5,8 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.client.consumer.DefaultMQPullConsumer;
 import org.apache.rocketmq.client.consumer.PullResult;
 import org.apache.rocketmq.client.consumer.PullStatus;
@@ -22,6 +24,7 @@ final class QueueReader implements AutoCloseable {
     private static final int MOST = 1_000;
 
     private final DefaultMQPullConsumer consumer;
+    private final Map<String, List<MessageQueue>> knownQueues = new ConcurrentHashMap<>();
 
     /// Why a queue could not be read, with what the client said.
     static final class UnreadableException extends Exception {
@@ -68,7 +71,14 @@ final class QueueReader implements AutoCloseable {
     }
 
     Collection<MessageQueue> queues(String topic) throws UnreadableException, InterruptedException {
-        return checked(() -> consumer.fetchSubscribeMessageQueues(topic));
+        var queues = List.copyOf(checked(() -> consumer.fetchSubscribeMessageQueues(topic)));
+        knownQueues.put(topic, queues);
+        return queues;
+    }
+
+    /// As `queues` last found them.
+    List<MessageQueue> knownQueues(String topic) {
+        return knownQueues.getOrDefault(topic, List.of());
     }
 
     /// Waits some seconds if there is nothing from there on yet.
@@ -78,6 +88,18 @@ final class QueueReader implements AutoCloseable {
 
     PullResult read(MessageQueue queue, long offset) throws UnreadableException, InterruptedException {
         return checked(() -> consumer.pull(queue, ALL, offset, MOST));
+    }
+
+    QueueScan scan(MessageQueue queue) {
+        return new QueueScan(offset -> {
+            var read = read(queue, offset);
+            return new QueueScan.Page(found(read).stream().map(CopyMark::entry).toList(), read.getNextBeginOffset());
+        });
+    }
+
+    /// Of the first message that was stored at that time or later.
+    long offsetAt(MessageQueue queue, long epochMillis) throws UnreadableException, InterruptedException {
+        return checked(() -> consumer.searchOffset(queue, epochMillis));
     }
 
     static List<MessageExt> found(PullResult read) {

@@ -18,12 +18,16 @@ final class MirrorMetricsTest {
         var file = directory.resolve("mirror.prom");
         new MirrorMetrics(file, "site")
                 .write(List.of(
-                        new QueueStatus("orders", "a", 0, 10, 1_000, 5, 1_500, 0, ""),
-                        new QueueStatus("orders", "a", 1, 20, 2_000, -1, 0, 3, "away")));
+                        new QueueStatus("orders", "a", 0, 10, 1_000, 5, 1_500, 7_000, 0, ""),
+                        new QueueStatus("orders", "a", 1, 20, 2_000, 0, 0, 9_000, 3, ""),
+                        new QueueStatus("audit", "a", 0, 0, 0, -1, 0, 0, 0, "away"),
+                        new QueueStatus("audit", "a", 1, 0, 0, 4, 0, 0, 0, "")));
         assertThat(Files.readString(file))
                 .contains("# TYPE trijet_mirror_waiting_messages gauge\n")
                 .contains("trijet_mirror_copied_messages_total{mirror=\"site\",topic=\"orders\"} 30\n")
                 .contains("trijet_mirror_waiting_messages{mirror=\"site\",topic=\"orders\"} 5\n")
+                .contains("trijet_mirror_waiting_messages{mirror=\"site\",topic=\"audit\"} NaN\n")
+                .contains("trijet_mirror_last_success_timestamp_seconds{mirror=\"site\",topic=\"orders\"} 7\n")
                 .contains("trijet_mirror_behind_seconds{mirror=\"site\",topic=\"orders\"} 1.5\n")
                 .contains("trijet_mirror_gone_messages_total{mirror=\"site\",topic=\"orders\"} 3\n");
         assertThat(directory.toFile().list()).containsExactly("mirror.prom");

@@ -3,46 +3,69 @@ package io.trijet.tools.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.tools.mirror.ProgressSearch.Copy;
 import io.trijet.tools.mirror.ProgressSearch.Source;
+import io.trijet.tools.mirror.QueueScan.Entry;
+import io.trijet.tools.mirror.QueueScan.Page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A queue is written as a word: `a` and `b` are copies of the next message of these source queues, `x` is a
-/// message that somebody sent to the destination.
+/// The destination's queue is written as a word: `a` and `b` are copies of the next message of these source queues,
+/// `x` is a message that somebody sent to the destination, `y` such a message whose copy the group has consumed at the
+/// source, `z` a copy from a third site.
 final class ProgressSearchTest {
-    private final List<Optional<CopyMark>> queue = new ArrayList<>();
+    private final StringBuilder word = new StringBuilder();
+    private final List<Entry> queue = new ArrayList<>();
+    private final List<Entry> consumedAtSource = new ArrayList<>();
     private final int[] counts = new int[2];
+    private final CopyRanges copies = new CopyRanges();
+    private final ConsumedCopies consumed =
+            new ConsumedCopies(mark -> mark.brokerName().equals("destination"));
     private long readCount;
 
-    private void fill(String word) {
-        for (int i = 0; i < word.length(); i++) {
-            int source = "ab".indexOf(word.charAt(i));
-            queue.add(source < 0 ? Optional.empty() : Optional.of(new CopyMark("m", "b", source, counts[source]++)));
+    private void fill(String letters) {
+        word.append(letters);
+        for (int i = 0; i < letters.length(); i++) {
+            char letter = letters.charAt(i);
+            int offset = queue.size();
+            int source = "ab".indexOf(letter);
+            var mark = Optional.<CopyMark>empty();
+            if (source >= 0) mark = Optional.of(new CopyMark("m", "source", source, counts[source]++));
+            if (letter == 'z') mark = Optional.of(new CopyMark("other", "source", 0, 0));
+            queue.add(new Entry(offset, offset, mark));
+            // For `x` the source has a message of a third site, from a place of the same name.
+            if (letter == 'x' || letter == 'y')
+                consumedAtSource.add(new Entry(
+                        consumedAtSource.size(),
+                        letter == 'y' ? offset : -1,
+                        Optional.of(new CopyMark("m", "destination", 0, offset))));
         }
     }
 
-    private Optional<Copy> first(long from, long end, Predicate<CopyMark> wanted) {
-        for (long at = from; at < end; at++) {
+    private QueueScan scan(List<Entry> entries) {
+        return new QueueScan(offset -> {
             readCount++;
-            var mark = queue.get((int) at).filter(wanted);
-            if (mark.isPresent()) return Optional.of(new Copy(at, mark.get()));
-        }
-        return Optional.empty();
+            int end = (int) Math.min(entries.size(), offset + 3);
+            return new Page(entries.subList((int) offset, end), end);
+        });
     }
 
-    private long nextOffset(int begin, int... consumed) throws Exception {
-        var sources = IntStream.range(0, consumed.length)
-                .mapToObj(id -> new Source(mark -> mark.queueId() == id, consumed[id], consumed[id] >= counts[id]))
+    private long nextOffset(int begin, int... wanted) throws Exception {
+        var sources = IntStream.range(0, wanted.length)
+                .mapToObj(id -> new Source(
+                        mark -> mark.mirror().equals("m") && mark.queueId() == id,
+                        wanted[id],
+                        wanted[id] >= counts[id]))
                 .toList();
-        return new ProgressSearch(this::first).nextOffset(sources, begin, queue.size());
+        var origin = new ConsumedCopies.Origin(scan(consumedAtSource), consumedAtSource.size(), _ -> 0);
+        return new ProgressSearch(scan(queue), copies)
+                .stop(sources, message -> consumed.has(message, origin), begin, queue.size())
+                .nextOffset();
     }
 
     @ParameterizedTest(name = "{0} with {1} of a and {2} of b consumed: {3}")
@@ -50,16 +73,19 @@ final class ProgressSearchTest {
         "aaaa, 0, 0, 0",
         "aaaa, 3, 0, 3",
         "aaaa, 9, 0, 4",
-        "aaxxaa, 2, 0, 2",
-        "aaxx, 2, 0, 2",
+        "aaxxaa, 4, 0, 2",
+        "yyxxaa, 2, 0, 2",
+        "yyaayy, 2, 0, 6",
+        "ayayxy, 2, 0, 4",
+        "aaza, 3, 0, 2",
         "bbaa, 2, 0, 0",
         "abab, 2, 1, 3",
         "baaaab, 4, 1, 5",
         "abab, 2, 2, 4"
     })
-    void a_group_goes_on_behind_what_it_consumed_and_skips_no_other_copy(String word, int ofA, int ofB, int expected)
-            throws Exception {
-        fill(word);
+    void a_group_goes_on_at_the_first_message_that_it_has_consumed_at_neither_site(
+            String letters, int ofA, int ofB, int expected) throws Exception {
+        fill(letters);
         assertThat(nextOffset(0, ofA, ofB)).isEqualTo(expected);
     }
 
@@ -71,32 +97,42 @@ final class ProgressSearchTest {
     }
 
     @Test
-    void it_finds_what_reading_the_whole_queue_finds() throws Exception {
-        var random = new Random(1);
-        for (int length = 1; length <= 300; length++) {
-            fill(String.valueOf("aaaabxx".charAt(random.nextInt(7))));
-            for (int round = 0; round < 20; round++) {
-                int[] consumed = {random.nextInt(counts[0] + 2), random.nextInt(counts[1] + 2)};
-                int begin = random.nextInt(length);
-                assertThat(nextOffset(begin, consumed)).isEqualTo(byReadingAll(begin, consumed));
-            }
-        }
-    }
-
-    private int byReadingAll(int begin, int[] consumed) {
-        int next = begin;
-        for (int at = begin; at < queue.size(); at++) {
-            var mark = queue.get(at);
-            if (mark.isEmpty()) continue;
-            if (mark.get().offset() >= consumed[mark.get().queueId()]) break;
-            next = at + 1;
-        }
-        return next;
+    void a_group_that_is_held_goes_on_once_it_has_consumed_the_late_copy_at_the_source() throws Exception {
+        fill("axa");
+        assertThat(nextOffset(0, 2, 0)).isEqualTo(1);
+        consumedAtSource.add(new Entry(1, 1, Optional.of(new CopyMark("m", "destination", 0, 1))));
+        assertThat(nextOffset(1, 2, 0)).isEqualTo(3);
     }
 
     @Test
-    void a_source_queue_that_has_been_idle_for_long_costs_no_reading() throws Exception {
+    void it_finds_what_reading_the_whole_queue_finds() throws Exception {
+        var random = new Random(1);
+        var letters = "aaaaaaaaabbyyyyyyyxz";
+        for (int length = 1; length <= 300; length++) {
+            fill(String.valueOf(letters.charAt(random.nextInt(letters.length()))));
+            int[] wanted = {random.nextInt(counts[0] + 2), random.nextInt(counts[1] + 2)};
+            // From the end to the beginning: `ConsumedCopies` begins anew when it is asked about an earlier message.
+            for (int begin = length - 1; begin >= 0; begin--)
+                assertThat(nextOffset(begin, wanted)).isEqualTo(byReadingAll(begin, wanted));
+        }
+    }
+
+    private int byReadingAll(int begin, int[] wanted) {
+        for (int at = begin; at < queue.size(); at++) {
+            char letter = word.charAt(at);
+            if (letter == 'y') continue;
+            if (letter == 'x' || letter == 'z') return at;
+            var mark = queue.get(at).mark().orElseThrow();
+            if (mark.offset() >= wanted[mark.queueId()]) return at;
+        }
+        return queue.size();
+    }
+
+    @Test
+    void copies_that_were_sent_are_not_read_back_and_an_idle_source_queue_costs_no_reading() throws Exception {
         fill("b" + "a".repeat(100_000));
+        copies.add(50_000, 100_001);
+        copies.add(0, 50_000);
         assertThat(nextOffset(0, 99_000, 1)).isEqualTo(99_001);
         assertThat(readCount).isLessThan(50);
     }

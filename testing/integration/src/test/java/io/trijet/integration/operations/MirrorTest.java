@@ -12,10 +12,13 @@ import io.trijet.integration.cluster.SharedCluster;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.TopicConfig;
 import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.cli.Connections;
 import io.trijet.tools.cli.MirrorCommand;
 import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.mirror.Mirror;
+import io.trijet.tools.mirror.MirrorSite;
 import io.trijet.tools.wire.ClusterAdmin;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,6 +26,8 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -228,6 +233,80 @@ final class MirrorTest {
             assertThat(told.toString())
                     .contains("the progress of group " + group + " is not copied", "max-consumer-offsets");
         }
+    }
+
+    @Test
+    void going_back_passes_only_what_the_group_has_consumed_at_one_of_the_sites() throws Exception {
+        createAtSource();
+        sendTo("broker-a", "mirrored");
+        mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+        sendTo("broker-a", "not mirrored");
+        assertThat(restOfGroup()).containsExactly("mirrored", "last");
+
+        mirror(elsewhere.namesrv(), SharedCluster.namesrv());
+
+        assertThat(told.toString()).contains("group " + group + " stays at offset 1 of " + topic + " broker-a/0");
+        var first = Connections.admin(SharedCluster.namesrv());
+        var queue = new io.trijet.protocol.body.MessageQueue(topic, "broker-a", 0);
+        assertThat(first.consumeStats(group))
+                .hasEntrySatisfying(
+                        queue, progress -> assertThat(progress.oldestOffset()).isEqualTo(1));
+
+        mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+        assertThat(bodies(consume(there, group, 1))).containsExactly("not mirrored");
+        mirror(elsewhere.namesrv(), SharedCluster.namesrv());
+        assertThat(first.consumeStats(group))
+                .hasEntrySatisfying(
+                        queue, progress -> assertThat(progress.oldestOffset()).isEqualTo(3));
+    }
+
+    @Test
+    void a_backlog_of_compressed_messages_arrives_in_a_topic_with_the_type_and_retention_of_the_source()
+            throws Exception {
+        var settings = Map.of("message.type", "FIFO", "reserve.time", "720");
+        var source = Connections.admin(SharedCluster.namesrv());
+        source.createMissingTopic(
+                TopicConfig.of(topic, 1, Permission.READ_WRITE).withAttributes(new TreeMap<>(settings)));
+        TestCluster.await("the topic's route")
+                .until(() -> source.route(topic).queues().size() == 3);
+        var padding = " ".repeat(500_000);
+        for (int i = 0; i < 20; i++) sendTo("broker-a", "m" + i + padding);
+
+        mirror(SharedCluster.namesrv(), elsewhere.namesrv());
+
+        assertThat(bodies(consume(there, group, 20))).map(String::strip).containsExactly(names("m", 20));
+        assertThat(Connections.admin(elsewhere.namesrv()).topics())
+                .filteredOn(copy -> copy.name().equals(topic))
+                .singleElement()
+                .satisfies(copy -> assertThat(copy.attributes()).isEqualTo(settings));
+    }
+
+    @Test
+    void messages_wait_while_the_destination_is_down_and_their_number_is_unknown_while_the_source_is()
+            throws Exception {
+        try (var first = TestCluster.of(ClusterMode.SINGLE, 1).start();
+                var second = TestCluster.of(ClusterMode.SINGLE, 1).start();
+                var clients = new Clients(first.namesrv());
+                var mirror =
+                        Mirror.start(site(first), site(second), new Mirror.Wish("cut", topic, group, 0), _ -> {})) {
+            first.createTopic(topic, 1);
+            mirror.look();
+            TestCluster.await("nothing to wait").until(mirror::isCaughtUp);
+
+            second.kill("n0");
+            send(clients, "a", 30);
+            TestCluster.await("all to wait")
+                    .until(() -> mirror.status().getFirst().waiting() == 30);
+            assertThat(mirror.status().getFirst().behindMillis()).isPositive();
+
+            first.kill("n0");
+            TestCluster.await("their number to be unknown")
+                    .until(() -> mirror.status().getFirst().waiting() == -1);
+        }
+    }
+
+    private static MirrorSite site(TestCluster cluster) throws Exception {
+        return new MirrorSite(cluster.namesrv(), Connections.admin(cluster.namesrv()), null);
     }
 
     @Test
