@@ -43,6 +43,7 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
             text.append(
                     String.format(row, node.name(), roles.get(i), node.brokerAddress(), node.namesrvAddress(), http));
         }
+        if (oneAddress.isPresent()) text.append("\nA load balancer leads to all nodes.");
         text.append("\nRocketMQ clients, version 5: endpoints   = "
                 + oneAddress.map(OneAddress::grpcEndpoint).orElse(plan.grpcEndpoints()));
         text.append("\nRocketMQ clients, remoting:  namesrvAddr = "

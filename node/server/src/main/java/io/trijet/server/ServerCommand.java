@@ -105,6 +105,7 @@ final class ServerCommand implements Callable<Integer> {
         var values = Configuration.load(file, System.getenv(), flags);
         if (printConfig) {
             System.out.print(RunningSettings.print(values));
+            tellIfRefused(values);
             return Exit.DONE;
         }
         if (printHeap) {
@@ -116,6 +117,15 @@ final class ServerCommand implements Callable<Integer> {
         LogLevel.use(values);
         values.notes().forEach(note -> LOG.info("configuration note=\"{}\"", note));
         return run(values);
+    }
+
+    /// The exit code stays 0: a file that is not finished can be printed, too.
+    private static void tellIfRefused(Configuration values) {
+        try {
+            ServerConfig.of(values, "any");
+        } catch (ConfigException e) {
+            System.err.println("trijet: a node would not start with this configuration: " + e.getMessage());
+        }
     }
 
     private Integer watch(Configuration values) throws ConfigException, IOException, InterruptedException {

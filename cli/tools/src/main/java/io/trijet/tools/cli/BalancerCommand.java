@@ -5,6 +5,7 @@ import io.trijet.api.answer.BalancerTargets;
 import io.trijet.tools.balancer.HaproxyConfig;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,8 @@ public final class BalancerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
+        if (!bind.equals("*")) requireIpAddress("--bind", bind);
+        if (source.isPresent()) requireIpAddress("--source", source.get());
         var nodes = targets(context.nodes());
         try {
             var configuration = new HaproxyConfig(nodes, bind, source);
@@ -60,12 +63,20 @@ public final class BalancerCommand implements Callable<Integer> {
         }
     }
 
+    private static void requireIpAddress(String option, String text) throws Failure {
+        Failure.checked(() -> InetAddress.ofLiteral(text), option + " takes an IP address, such as 10.0.0.9");
+    }
+
     /// Of all members: a configuration without one would look complete.
     private static List<BalancerTargets> targets(Nodes nodes) throws Failure, InterruptedException {
         var found = new TreeMap<String, BalancerTargets>();
         for (var node : nodes.all(nodes.lab())) {
             try (var api = new HttpApi(node.http())) {
                 found.put(node.node(), api.get("/v1/balancer", BalancerTargets.class, PATIENCE));
+            } catch (Failure e) {
+                if (e.code() != ExitCode.UNREACHABLE) throw e;
+                throw new Failure(
+                        e.code(), String.valueOf(e.getMessage()), "every node must answer: start " + node.node(), e);
             }
         }
         var missing = found.values().stream()

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -86,9 +87,11 @@ record ClusterStatus(
                                         .anyMatch(answer -> answer.group(group.group())
                                                 .filter(GroupAccount::leads)
                                                 .isPresent()));
-        var zones = answers.stream()
-                .flatMap(answer -> answer.replication().flatMap(NodeAccount::zones).stream())
-                .toList();
+        var zones = new TreeMap<String, NodeAccount.ZoneAccount>();
+        for (var answer : answers)
+            answer.replication()
+                    .flatMap(NodeAccount::zones)
+                    .ifPresent(own -> zones.put(answer.node().node(), own));
         return new ClusterStatus(
                 seen,
                 answers.stream().map(Answer::node).toList(),
@@ -243,7 +246,10 @@ record ClusterStatus(
         if (!unasked.isEmpty())
             text.append(
                     "not asked: " + String.join(", ", unasked) + "; name all nodes with --node-urls or --namesrv\n");
-        if (!tolerance.toText().isEmpty()) text.append(tolerance.toText()).append('\n');
+        // A node that is a zone of its own may fail without loss, but not without a refused send.
+        boolean isOverruled = tolerance.mayFail() > 0 && !zones.stopsSends().isEmpty();
+        if (!tolerance.toText().isEmpty() && !isOverruled)
+            text.append(tolerance.toText()).append('\n');
         zones.toText().forEach(sentence -> text.append(sentence).append('\n'));
         damage.forEach(sentence -> text.append(sentence).append('\n'));
         troubles.forEach(sentence -> text.append(sentence).append('\n'));

@@ -21,10 +21,10 @@ record ZoneTolerance(
         Map<String, List<String>> mustNotFail,
         Map<String, List<String>> stopsSends,
         List<String> inOneZone) {
-    /// `isKnown`: the leader of every group has answered.
-    static ZoneTolerance of(List<Group> groups, List<ZoneAccount> accounts, boolean isKnown) {
+    /// `isKnown`: the leader of every group has answered. `accounts` are by node.
+    static ZoneTolerance of(List<Group> groups, Map<String, ZoneAccount> accounts, boolean isKnown) {
         var ofNodes = new TreeMap<String, String>();
-        accounts.forEach(account -> ofNodes.putAll(account.ofNodes()));
+        accounts.values().forEach(account -> ofNodes.putAll(account.ofNodes()));
         var inOneZone = groups.stream()
                 .filter(group -> zoneCount(inSync(group), ofNodes) < 2)
                 .map(Group::group)
@@ -32,8 +32,13 @@ record ZoneTolerance(
         var all = new ZoneTolerance(ofNodes, new ArrayList<>(), new TreeMap<>(), new TreeMap<>(), inOneZone);
         boolean arePlaced =
                 groups.stream().flatMap(group -> inSync(group).stream()).allMatch(ofNodes::containsKey);
-        boolean needsTwo = accounts.stream().anyMatch(account -> account.ackZones() > 1 && !account.relaxed());
-        if (isKnown && arePlaced) for (var zone : new TreeSet<>(ofNodes.values())) all.judge(zone, groups, needsTwo);
+        var strict = accounts.entrySet().stream()
+                .filter(own -> own.getValue().ackZones() > 1 && !own.getValue().relaxed())
+                .map(Map.Entry::getKey)
+                .toList();
+        if (isKnown && arePlaced)
+            for (var zone : new TreeSet<>(ofNodes.values()))
+                all.judge(zone, groups, strict.stream().anyMatch(node -> !zone.equals(ofNodes.get(node))));
         return all;
     }
 

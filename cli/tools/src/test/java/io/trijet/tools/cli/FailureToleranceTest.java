@@ -8,6 +8,7 @@ import io.trijet.tools.cli.ClusterStatus.Group;
 import io.trijet.tools.cli.ClusterStatus.Replica;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,12 +44,13 @@ final class FailureToleranceTest {
                 .isEqualTo(sentence);
     }
 
+    /// Only n0 has that `ack-zones`.
     private static ZoneTolerance zones(String inSync, String zones, int ackZones) {
         var ofNodes = new TreeMap<String, String>();
         for (int number = 0; number < zones.length(); number++)
             if (zones.charAt(number) != '?') ofNodes.put("n" + number, zones.substring(number, number + 1));
         return ZoneTolerance.of(
-                List.of(group("a", inSync)), List.of(new NodeAccount.ZoneAccount(ofNodes, ackZones, false)), true);
+                List.of(group("a", inSync)), Map.of("n0", new NodeAccount.ZoneAccount(ofNodes, ackZones, false)), true);
     }
 
     @ParameterizedTest
@@ -57,6 +59,7 @@ final class FailureToleranceTest {
         +++++ | xxyyz | 1 | any one zone may fail now
         +++   | xxy   | 1 | zone y may fail now; zone x must not fail now: a would stop
         +++   | xxy   | 2 | zone x must not fail now: a would stop; without zone y, sends to a fail until 'trijet zone relax'
+        +++   | yxx   | 2 | zone y may fail now; zone x must not fail now: a would stop
         ++-   | xyz   | 1 | zone z may fail now; zone x must not fail now: a would stop; zone y must not fail now: a would stop
         +++   | xy?   | 1 | ""
         """)

@@ -22,6 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The zones of the cluster's nodes and the speed of this one, for all its shards (`raft`). One for each node.
 ///
@@ -30,6 +32,10 @@ import java.util.function.Supplier;
 public final class NodeSite implements Sites {
     /// In the data directory: an operator has relaxed `ack-zones = 2` on this node.
     private static final String RELAXED_FILE = "ONE-ZONE";
+
+    private static final String RELAXED_WARNING =
+            "ack-zones = 2 is relaxed here, so messages may be in one zone only: 'trijet zone enforce' once another zone is in sync";
+    private static final Logger LOG = LoggerFactory.getLogger(NodeSite.class);
 
     private static final int HEARTBEATS_IN_A_ROUND = 5;
     private static final int FRESH_ROUNDS = 4;
@@ -65,6 +71,7 @@ public final class NodeSite implements Sites {
     public void start() {
         environment.network().onReceive(PeerReports.CHANNEL, lane, reports);
         detector.afterLook(this::look);
+        if (isRelaxed()) LOG.warn("why=\"{}\"", RELAXED_WARNING);
     }
 
     private SiteSettings settings() {
@@ -169,9 +176,7 @@ public final class NodeSite implements Sites {
     public List<String> warnings() {
         var warnings = new ArrayList<String>();
         slowness.warning().ifPresent(warnings::add);
-        if (isRelaxed())
-            warnings.add(
-                    "ack-zones = 2 is relaxed here, so messages may be in one zone only: 'trijet zone enforce' once another zone is in sync");
+        if (isRelaxed()) warnings.add(RELAXED_WARNING);
         if (detector.all().keySet().stream().noneMatch(this::isInLeaderZone)
                 && detector.all().values().stream().allMatch(health -> health.state() == MemberHealth.State.ALIVE))
             warnings.add(

@@ -120,7 +120,7 @@ final class SlowNodeWatch {
         if (state == SlowVerdict.State.SLOW) {
             environment.meter().add(ReplicationMetric.JUDGED_SLOW, 1);
             LOG.warn("state={} why=\"{}\"", state, warning.orElseThrow());
-        } else LOG.info("state={}", state);
+        } else LOG.info("state={} why=\"{}\"", state, warning.orElse("this node is no longer slow, and may lead"));
         detector.yieldWhile(
                 SOURCE,
                 switch (state) {

@@ -105,7 +105,10 @@ final class ControlChanges {
 
     private void relaxZones(boolean isRelaxed, ServerRequest request, ServerResponse response) {
         change(request);
-        LOG.warn("a change of ack-zones asked for relaxed={} remote={}", isRelaxed, remote(request));
+        LOG.warn(
+                "acknowledgement in two zones is to be {} remote={}",
+                isRelaxed ? "relaxed" : "enforced",
+                remote(request));
         queries.relaxZones(isRelaxed).ifPresent(why -> {
             throw new Problem(409, "Not changed", why, "GET /v1/replication shows what is in force");
         });

@@ -44,7 +44,8 @@ final class ZonesPageTest {
             assertThat(type(cluster, blocks.get(0)))
                     .contains(
                             "zone east must not fail now",
-                            "without zone west, sends to broker-a, broker-b, broker-c fail");
+                            "without zone west, sends to broker-a, broker-b, broker-c fail")
+                    .doesNotContain("any one node may fail");
 
             cluster.kill("n2");
             for (var node : List.of("n0", "n1")) cluster.awaitDown(node, "n2");
