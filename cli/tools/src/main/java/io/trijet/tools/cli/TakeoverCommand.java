@@ -6,6 +6,7 @@ import io.trijet.tools.exit.Failure;
 import io.trijet.tools.takeover.BrokerGate;
 import io.trijet.tools.takeover.BrokerWatch;
 import io.trijet.tools.takeover.CopiedItem;
+import io.trijet.tools.takeover.Finding;
 import io.trijet.tools.takeover.MetadataCopy;
 import io.trijet.tools.takeover.OrderedMove;
 import io.trijet.tools.takeover.Remainder;
@@ -59,6 +60,7 @@ public final class TakeoverCommand {
             })
     int copy(
             @Mixin OldClusterOptions context,
+            @Mixin RoutePollOption poll,
             @Option(names = "--replace", description = "give what differs here the old cluster's settings")
                     boolean replace,
             @Option(
@@ -68,8 +70,8 @@ public final class TakeoverCommand {
                             description = "also read in order, by consumers that are not connected now")
                     Set<String> ordered)
             throws Failure, InterruptedException {
-        var items =
-                new MetadataCopy(context.own(), replace).copy(context.reader(), ordered == null ? Set.of() : ordered);
+        var items = new MetadataCopy(context.own(), replace, poll.known(), context.output::tell)
+                .copy(context.reader(), ordered == null ? Set.of() : ordered);
         context.list(
                 items,
                 List.of("RESULT", "WHAT", "NAME", "WHY"),
@@ -156,10 +158,16 @@ public final class TakeoverCommand {
             context.output.print(left, () -> text(left));
             return left.isEmpty() ? ExitCode.DONE : ExitCode.NO;
         }
-        watch.untilEmpty(
+        var last = watch.untilEmpty(
                 left -> context.output.tell(text(left).stripTrailing()),
                 failure -> context.output.tell(String.valueOf(failure.getMessage())));
-        return context.done(Map.of("empty", broker), broker + " is empty: it may be switched off, with SIGTERM");
+        var unchecked = last.findings().stream().map(Finding::what).distinct().collect(Collectors.joining(" and "));
+        return context.done(
+                Map.of("empty", broker),
+                unchecked.isEmpty()
+                        ? broker + " is empty: it may be switched off, with SIGTERM"
+                        : "WARNING: see to the " + unchecked + " above before " + broker
+                                + " is switched off, with SIGTERM. Nothing else is left there");
     }
 
     private static String text(Remainder left) {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /// What one broker has: its topics and consumer groups by name, without those of the system, and what waits on it.
 ///
 /// Groups are kept as they were written, because not all of their settings can be read here. `statics` are topics whose
-/// queues are mapped to other brokers.
+/// queues are mapped to other brokers. `deadLetters` are counted by group.
 record BrokerInventory(
         String name,
         Address address,
@@ -21,7 +21,8 @@ record BrokerInventory(
         Set<String> statics,
         SortedMap<String, JsonObject> groups,
         Map<String, String> runtime,
-        long transactions) {
+        long transactions,
+        SortedMap<String, Long> deadLetters) {
     private static final String SCHEDULE = "scheduleMessageOffset_";
 
     BrokerInventory {

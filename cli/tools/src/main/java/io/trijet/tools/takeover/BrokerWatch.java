@@ -5,6 +5,7 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -31,7 +32,7 @@ public record BrokerWatch(BrokerGate gate, InventoryReader reader, Set<String> i
     /// Refuses if the broker is open in the beginning: whether it may be closed is for `BrokerGate` to say. If
     /// something opens it later it is closed anew. Returns once nothing was left, and nothing came, for
     /// `routesLast`, and what was changed before it began can open the broker no more.
-    public void untilEmpty(Consumer<Remainder> progress, Consumer<Failure> trouble)
+    public Remainder untilEmpty(Consumer<Remainder> progress, Consumer<Failure> trouble)
             throws Failure, InterruptedException {
         if (!look().openTopics().isEmpty())
             throw new Failure(
@@ -42,19 +43,19 @@ public record BrokerWatch(BrokerGate gate, InventoryReader reader, Set<String> i
         long settledAt = emptySince + gate.mayOpenWithin(reader).plus(LOOK).toNanos();
         while (true) {
             boolean isSettled = System.nanoTime() - settledAt >= 0;
-            boolean isEmpty = false;
+            var empty = Optional.<Remainder>empty();
             try {
                 var left = look();
                 if (!left.openTopics().isEmpty()) gate.wipe();
                 progress.accept(left);
-                isEmpty = left.isEmpty();
+                empty = Optional.of(left).filter(Remainder::isEmpty);
             } catch (Failure e) {
-                if (e.code() != ExitCode.UNREACHABLE) throw e;
+                if (!InventoryReader.isPassing(e)) throw e;
                 trouble.accept(e);
             }
             long now = System.nanoTime();
-            if (!isEmpty) emptySince = now;
-            if (isSettled && now - emptySince >= routesLast.toNanos()) return;
+            if (empty.isEmpty()) emptySince = now;
+            else if (isSettled && now - emptySince >= routesLast.toNanos()) return empty.get();
             Thread.sleep(LOOK);
         }
     }

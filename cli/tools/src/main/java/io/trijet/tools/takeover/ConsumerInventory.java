@@ -12,6 +12,7 @@ record ConsumerInventory(
         List<ClientConnection> clients,
         SortedSet<String> topics,
         boolean isOrderly,
+        boolean broadcasts,
         SortedMap<String, Long> lag,
         double readsPerSecond) {
     long totalLag() {

@@ -7,10 +7,12 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.UserInfo;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// What a running cluster has and who uses it.
 record Inventory(
@@ -39,6 +41,14 @@ record Inventory(
 
     private static TopicConfig larger(TopicConfig one, TopicConfig other) {
         return other.writeQueues() > one.writeQueues() ? other : one;
+    }
+
+    /// Topics of the broadcasting consumers that are connected now.
+    Set<String> broadcastTopics() {
+        return consumers.stream()
+                .filter(ConsumerInventory::broadcasts)
+                .flatMap(consumer -> consumer.topics().stream())
+                .collect(Collectors.toSet());
     }
 
     /// Topics whose messages are read in order: by their settings, or because a consumer of now does so.

@@ -4,17 +4,21 @@ package io.trijet.tools.takeover;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ClientConnection;
 import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.ConsumerConnections;
 import io.trijet.protocol.body.KvTable;
+import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.body.TopicStats;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.name.Names;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.Refusal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -63,28 +67,52 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
 
     private BrokerInventory broker(String name, Address address) throws Failure {
         var statics = new TreeSet<String>();
-        var topics = topics(address, statics);
+        var all = allTopics(address, statics);
+        var topics = withoutSystem(address, all);
         var groups = groups(address);
         var runtime = KvTable.fromJson(cluster.ask(address, RequestCode.GET_BROKER_RUNTIME_INFO, Fields.NONE))
                 .table();
         long undecided = lag(address, SystemNames.TRANSACTION_GROUP).getOrDefault(Names.HALF_TOPIC, 0L);
-        return new BrokerInventory(name, address, topics, statics, groups, runtime, undecided);
+        return new BrokerInventory(
+                name, address, topics, statics, groups, runtime, undecided, deadLetters(address, all.keySet()));
+    }
+
+    /// By group, where there are any.
+    private SortedMap<String, Long> deadLetters(Address address, Set<String> topics) throws Failure {
+        var counts = new TreeMap<String, Long>();
+        for (var topic : topics) {
+            if (!Names.isDeadLetterTopic(topic)) continue;
+            var fields = Fields.of("topic", topic);
+            long count = ifPresent(
+                            ResponseCode.TOPIC_NOT_EXIST,
+                            () -> cluster.ask(address, RequestCode.GET_TOPIC_STATS_INFO, fields))
+                    .stream()
+                    .flatMap(stats -> TopicStats.fromJson(stats).queues().values().stream())
+                    .mapToLong(queue -> queue.maxOffset() - queue.minOffset())
+                    .sum();
+            if (count > 0) counts.put(Names.groupOf(topic).orElse(topic), count);
+        }
+        return counts;
     }
 
     /// Those of a broker, without the system's.
     Collection<TopicConfig> topics(Address address) throws Failure {
-        return topics(address, new TreeSet<>()).values();
+        return withoutSystem(address, allTopics(address, new TreeSet<>())).values();
     }
 
     /// Adds those whose queues are mapped to other brokers to `statics`.
-    private SortedMap<String, TopicConfig> topics(Address address, Set<String> statics) throws Failure {
-        var system = system(address);
-        var read = pages(address, RequestCode.GET_ALL_TOPIC_CONFIG, "topicSeq", "maxTopicNum", body -> {
+    private SortedMap<String, JsonObject> allTopics(Address address, Set<String> statics) throws Failure {
+        return pages(address, RequestCode.GET_ALL_TOPIC_CONFIG, "topicSeq", "maxTopicNum", body -> {
             body.object("topicQueueMappingDetailMap")
                     .ifPresent(table ->
                             table.members().forEach(member -> statics.add(JsonObject.asText("a topic", member.key()))));
             return "topicConfigTable";
         });
+    }
+
+    private SortedMap<String, TopicConfig> withoutSystem(Address address, SortedMap<String, JsonObject> read)
+            throws Failure {
+        var system = system(address);
         var topics = new TreeMap<String, TopicConfig>();
         read.forEach((topic, config) -> {
             boolean isSystem = system.contains(topic)
@@ -147,6 +175,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         var lag = new TreeMap<String, Long>();
         double rate = 0;
         boolean isOrderly = false;
+        boolean broadcasts = false;
         for (var leader : leaders.entrySet()) {
             var address = leader.getValue();
             var connected = connections(address, group);
@@ -155,6 +184,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                     .map(Subscription::topic)
                     .filter(topic -> !Names.isRetryTopic(topic))
                     .forEach(topics::add);
+            broadcasts |= connected.model() == MessageModel.BROADCASTING;
             if (!isOrderly && !connected.connections().isEmpty())
                 isOrderly = isOrderly(address, group, connected.connections().getFirst());
             var stats = stats(address, group);
@@ -164,13 +194,15 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                     .sum();
             lag.put(leader.getKey(), missing);
         }
-        return new ConsumerInventory(group, List.copyOf(clients.values()), topics, isOrderly, lag, rate);
+        return new ConsumerInventory(group, List.copyOf(clients.values()), topics, isOrderly, broadcasts, lag, rate);
     }
 
     /// Nobody, if no consumer of the group is connected.
     private ConsumerConnections connections(Address address, String group) throws Failure {
         var fields = Fields.of(GROUP, group);
-        return whereKnown(() -> cluster.ask(address, RequestCode.GET_CONSUMER_CONNECTION_LIST, fields))
+        return ifPresent(
+                        ResponseCode.CONSUMER_NOT_ONLINE,
+                        () -> cluster.ask(address, RequestCode.GET_CONSUMER_CONNECTION_LIST, fields))
                 .map(ConsumerConnections::fromJson)
                 .orElseGet(
                         () -> ConsumerConnections.fromJson(JsonObject.builder().build()));
@@ -203,7 +235,9 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     }
 
     private ConsumeStats stats(Address address, String group) throws Failure {
-        return whereKnown(() -> cluster.ask(address, RequestCode.GET_CONSUME_STATS, Fields.of(GROUP, group)))
+        return ifPresent(
+                        ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST,
+                        () -> cluster.ask(address, RequestCode.GET_CONSUME_STATS, Fields.of(GROUP, group)))
                 .map(ConsumeStats::fromJson)
                 .orElseGet(() -> new ConsumeStats(new TreeMap<>(), 0));
     }
@@ -234,13 +268,28 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         T ask() throws Failure;
     }
 
-    /// Empty if the broker answers that it does not know.
+    /// For what a broker need not be able or willing to tell: empty if it refuses, unless it is only busy.
     static <T> Optional<T> whereKnown(Question<T> question) throws Failure {
         try {
             return Optional.of(question.ask());
         } catch (Failure e) {
-            if (e.code() == ExitCode.UNREACHABLE) throw e;
+            if (isPassing(e)) throw e;
             return Optional.empty();
         }
+    }
+
+    /// Empty only if the broker answers with `none`. Any other refusal says nothing about what is there.
+    static <T> Optional<T> ifPresent(int none, Question<T> question) throws Failure {
+        try {
+            return Optional.of(question.ask());
+        } catch (Refusal e) {
+            if (e.responseCode() != none) throw e;
+            return Optional.empty();
+        }
+    }
+
+    /// Whether the same question may get an answer later.
+    static boolean isPassing(Failure failure) {
+        return failure.code() == ExitCode.UNREACHABLE || failure.code() == ExitCode.TRY_AGAIN;
     }
 }

@@ -10,6 +10,7 @@ import io.trijet.tools.exit.Failure;
 import io.trijet.tools.takeover.CopiedItem.Outcome;
 import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.UserAdmin;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,22 +18,32 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Makes the users, groups and topics of an old cluster in this one, in this order: as soon as a topic is there,
 /// clients may use it. Can be repeated: what is there stays as it is, unless `replaces`.
 ///
 /// A topic that is read in order gets no permission: producers that found it on two clusters would break the
-/// order. It moves with `OrderedMove`.
+/// order. It moves with `OrderedMove`. One that is broadcast is only readable at first: such a consumer begins at the
+/// end of a queue that is new to it, so it must find the queues before producers do.
 public final class MetadataCopy {
+    /// A consumer takes new queues with its next rebalance.
+    private static final Duration REBALANCES_EVERY = Duration.ofSeconds(20);
+
     private final ClusterAdmin here;
     private final UserAdmin users;
 
     private final boolean replaces;
+    private final Duration routesLast;
+    private final Consumer<String> progress;
     private final List<CopiedItem> items = new ArrayList<>();
 
-    /// `own` is this cluster.
-    public MetadataCopy(RemoteCluster own, boolean replaces) {
+    /// `own` is this cluster. `routesLast` is how long clients may use an old route.
+    public MetadataCopy(RemoteCluster own, boolean replaces, Duration routesLast, Consumer<String> progress) {
+        this.routesLast = routesLast;
+        this.progress = progress;
         here = new ClusterAdmin(own.nameServers());
         users = new UserAdmin(own.nameServers());
 
@@ -112,7 +123,32 @@ public final class MetadataCopy {
             else wanted.put(name, permitted(topic, inOrder.contains(name), known));
         });
         wanted.remove(SystemNames.PROXY_TOPIC);
-        here.putTopicsEverywhere(missing("topic", wanted, known));
+        var broadcast = old.broadcastTopics();
+        for (var topic : wanted.values())
+            if (broadcast.contains(topic.name())
+                    && known.containsKey(topic.name())
+                    && topic.permission() == Permission.READ)
+                progress.accept(
+                        "topic " + topic.name() + " is closed to producers here: trijet takeover back --undo opens it");
+        put(
+                missing("topic", wanted, known),
+                topic -> broadcast.contains(topic.name())
+                        && !known.containsKey(topic.name())
+                        && topic.permission() == Permission.READ_WRITE);
+    }
+
+    private void put(List<TopicConfig> topics, Predicate<TopicConfig> isReadFirst)
+            throws Failure, InterruptedException {
+        here.putTopicsEverywhere(topics.stream()
+                .map(topic -> isReadFirst.test(topic) ? Permissions.with(Permission.READ, topic) : topic)
+                .toList());
+        var later = topics.stream().filter(isReadFirst).toList();
+        if (later.isEmpty()) return;
+        var wait = routesLast.plus(REBALANCES_EVERY);
+        progress.accept("broadcasting consumers have " + wait.toSeconds()
+                + " s to find the new queues before producers do ...");
+        Thread.sleep(wait);
+        here.putTopicsEverywhere(later);
     }
 
     /// What is there keeps its permission: the topic may have moved already.

@@ -192,11 +192,16 @@ public final class OrderedMove {
     private void awaitConsumers(Set<String> ignored) throws Failure, InterruptedException {
         var told = new TreeMap<String, Long>();
         while (true) {
-            var left = old.lagOf(topic);
-            left.keySet().removeAll(ignored);
-            if (left.isEmpty()) return;
-            if (!left.equals(told)) progress.accept("yet to be read on old brokers, by group: " + left);
-            told = left;
+            try {
+                var left = old.lagOf(topic);
+                left.keySet().removeAll(ignored);
+                if (left.isEmpty()) return;
+                if (!left.equals(told)) progress.accept("yet to be read on old brokers, by group: " + left);
+                told = left;
+            } catch (Failure e) {
+                if (e.code() != ExitCode.TRY_AGAIN) throw e;
+                progress.accept("it is not known yet what is left to read: " + e.getMessage());
+            }
             Thread.sleep(LOOK);
         }
     }

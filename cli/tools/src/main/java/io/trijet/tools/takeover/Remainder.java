@@ -22,8 +22,11 @@ public record Remainder(String broker, double sendsPerSecond, List<Finding> find
             if (!known.name().equals(broker)) continue;
             rate = known.sendsPerSecond();
             findings.addAll(TakeoverRules.pending(known));
+            findings.addAll(TakeoverRules.deadLetters(known));
         }
         for (var consumer : old.consumers()) {
+            if (consumer.broadcasts() && !ignored.contains(consumer.group()))
+                findings.add(TakeoverRules.broadcasting(consumer));
             long lag = consumer.lag().getOrDefault(broker, 0L);
             if (lag == 0 || ignored.contains(consumer.group())) continue;
             var who = consumer.clients().isEmpty() ? ", and nobody is connected: --ignore leaves the group out" : "";
@@ -33,7 +36,10 @@ public record Remainder(String broker, double sendsPerSecond, List<Finding> find
         return new Remainder(broker, rate, findings, openTopics);
     }
 
+    /// Other findings may be left: they do not go away by waiting.
     public boolean isEmpty() {
-        return findings.isEmpty() && openTopics.isEmpty() && sendsPerSecond < 0.01;
+        return findings.stream().noneMatch(finding -> finding.verdict() == Finding.Verdict.PENDING)
+                && openTopics.isEmpty()
+                && sendsPerSecond < 0.01;
     }
 }

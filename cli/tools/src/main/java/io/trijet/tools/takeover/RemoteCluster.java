@@ -6,6 +6,7 @@ import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.body.QueueCounts;
@@ -69,7 +70,7 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller) {
 
     /// What a name server tells of the topic; nothing if it does not know it.
     List<QueueCounts> queues(Address nameServer, String topic) throws Failure {
-        return InventoryReader.whereKnown(() -> route(nameServer, topic))
+        return InventoryReader.ifPresent(ResponseCode.TOPIC_NOT_EXIST, () -> route(nameServer, topic))
                 .map(TopicRoute::queues)
                 .orElse(List.of());
     }

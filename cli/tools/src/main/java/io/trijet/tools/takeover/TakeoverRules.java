@@ -29,6 +29,7 @@ final class TakeoverRules {
         var ordered = old.orderedTopics();
         old.topics().values().forEach(topic -> findings.add(judge(topic, ordered, statics(old))));
         for (var broker : old.brokers()) findings.addAll(pending(broker));
+        for (var broker : old.brokers()) findings.addAll(deadLetters(broker));
         for (var consumer : old.consumers()) findings.addAll(judge(consumer, old));
         old.producers().forEach((group, clients) -> {
             if (!clients.isEmpty()) findings.add(new Finding(Verdict.WORKS, "producers", group, words(clients)));
@@ -71,7 +72,8 @@ final class TakeoverRules {
                     Verdict.DIFFERS,
                     "topic",
                     topic.name(),
-                    "read in order: it moves by a step of its own, trijet takeover move " + topic.name());
+                    "read in order: it moves by a step of its own, trijet takeover move " + topic.name()
+                            + ". If several producers send messages of one key, pause them for that");
         return new Finding(Verdict.WORKS, "topic", topic.name(), topic.writeQueues() + " queues on each broker name");
     }
 
@@ -112,6 +114,7 @@ final class TakeoverRules {
                                         ? "not connected now"
                                         : words(consumer.clients()) + "; read "
                                                 + String.join(", ", consumer.topics())));
+        if (consumer.broadcasts()) findings.add(broadcasting(consumer));
         if (consumer.totalLag() > 0)
             findings.add(new Finding(
                     Verdict.PENDING,
@@ -120,6 +123,24 @@ final class TakeoverRules {
                     consumer.totalLag() + " messages to read"
                             + (consumer.clients().isEmpty() ? ", and nobody is connected" : ": " + time(consumer))));
         return findings;
+    }
+
+    static Finding broadcasting(ConsumerInventory consumer) {
+        return new Finding(
+                Verdict.DIFFERS,
+                "broadcasting consumers",
+                consumer.group(),
+                "no broker knows how far they are: check that they keep up");
+    }
+
+    static List<Finding> deadLetters(BrokerInventory broker) {
+        return broker.deadLetters().entrySet().stream()
+                .map(group -> new Finding(
+                        Verdict.DIFFERS,
+                        "dead letters",
+                        group.getKey(),
+                        group.getValue() + " stay on " + broker.name() + ": read them there before it is switched off"))
+                .toList();
     }
 
     private static String time(ConsumerInventory consumer) {

@@ -69,8 +69,9 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
     /// The answer of that node, if it is a success.
     public static Frame checked(Address address, int code, Frame answer) throws Failure {
         if (answer.code() == ResponseCode.SUCCESS) return answer;
-        throw new Failure(
+        throw new Refusal(
                 exitCodeFor(answer.code()),
+                answer.code(),
                 "request " + code + " was answered " + answer.code() + ": " + answer.remark(),
                 answer.code() == ResponseCode.NO_PERMISSION
                         ? "name a user who may: TRIJET_CREDENTIALS=FILE with the lines 'accessKey: ...' and 'secretKey: ...'"

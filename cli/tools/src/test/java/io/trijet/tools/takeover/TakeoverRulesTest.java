@@ -37,12 +37,19 @@ final class TakeoverRulesTest {
                 Set.of(),
                 new TreeMap<>(groups),
                 runtime,
-                0);
+                0,
+                new TreeMap<>());
     }
 
     private static ConsumerInventory consumer(String group, String topic, boolean isOrderly, long lag) {
         return new ConsumerInventory(
-                group, List.of(CLIENT), new TreeSet<>(Set.of(topic)), isOrderly, new TreeMap<>(Map.of("old", lag)), 10);
+                group,
+                List.of(CLIENT),
+                new TreeSet<>(Set.of(topic)),
+                isOrderly,
+                false,
+                new TreeMap<>(Map.of("old", lag)),
+                10);
     }
 
     private static Inventory inventory(BrokerInventory broker, ConsumerInventory... consumers) {

@@ -4,6 +4,7 @@ package io.trijet.integration.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.integration.client.Clients;
+import io.trijet.integration.client.Received;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Application;
 import io.trijet.integration.traffic.Application.Kind;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.rocketmq.remoting.protocol.heartbeat.MessageModel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /// routes each second, and the commands that wait for that are told so.
 @Tag("long")
 final class MigrationPageTest {
-    private static final List<String> WAITING_FOR_CLIENTS = List.of("move", "back", "watch");
+    private static final List<String> WAITING_FOR_CLIENTS = List.of("copy", "move", "back", "watch");
     private static final String PROMPT = "trijet takeover ";
     private static final String OLD_NAME_SERVERS = "10.0.0.8:9876;10.0.0.9:9876";
 
@@ -88,6 +90,28 @@ final class MigrationPageTest {
         new TakeoverTools(old.nameServer(), cluster.namesrv()).type(words.toArray(String[]::new));
     }
 
+    /// Returns once it has got a message.
+    private static Received broadcast(Clients clients, String topic) throws Exception {
+        var received = new Received();
+        var consumer = clients.pushConsumer(Clients.unique("everybody"));
+        consumer.setMessageModel(MessageModel.BROADCASTING);
+        consumer.subscribe(topic, "*");
+        consumer.registerMessageListener(received.concurrently());
+        consumer.start();
+        received.await(1);
+        return received;
+    }
+
+    private static void requireAllOf(TestCluster cluster, String topic, Received received) throws Exception {
+        long stored = Connections.admin(cluster.namesrv()).topicStats(topic).values().stream()
+                .mapToLong(queue -> queue.maxOffset() - queue.minOffset())
+                .sum();
+        TestCluster.await("the broadcasting consumer to have all that was sent here")
+                .untilAsserted(() -> assertThat(received.distinct())
+                        .filteredOn(message -> !message.getBrokerName().equals(OldCluster.BROKER))
+                        .hasSize((int) stored));
+    }
+
     @Test
     void the_pages_commands_take_a_cluster_over_while_its_clients_go_on() throws Exception {
         assertThat(commands()).hasSizeGreaterThan(6);
@@ -98,11 +122,13 @@ final class MigrationPageTest {
                             new Clients(old.nameServer()).pollingEvery(1_000), Map.of(Kind.PLAIN, "greetings"));
                     var ordered = Application.start(
                             new Clients(old.nameServer()).pollingEvery(1_000), Map.of(Kind.ORDERED, "orders"));
+                    var slow = new Clients(old.nameServer()).pollingEvery(5_000);
                     var cluster = TestCluster.raft()
                             .with(Map.of("register-with", old.nameServer()))
                             .start()) {
                 old.awaitBrokers(cluster.plan().groups());
                 application.awaitMore(20, List.of(OldCluster.BROKER));
+                var broadcast = broadcast(slow, "greetings");
                 for (var command : commands()) {
                     if (command.startsWith("move")) typeAmidChanges(command, old, cluster);
                     else type(command, old, cluster);
@@ -112,6 +138,7 @@ final class MigrationPageTest {
                 assertThat(application.sentTo(OldCluster.BROKER)).isEqualTo(last);
                 application.finish();
                 ordered.finish();
+                requireAllOf(cluster, "greetings", broadcast);
 
                 // The old broker refuses some while it is busy, and has nobody to stand in for it in the beginning.
                 assertThat(application.failures())

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.takeover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.trijet.api.remoting.CallerIdentity;
+import io.trijet.environment.Address;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.DataVersion;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.GroupConfigs;
+import io.trijet.protocol.body.KvTable;
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.body.NameList;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.body.TopicConfigs;
+import io.trijet.protocol.body.TopicStats;
+import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.AnsweringBroker;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// An old broker with the group `g`, which has 71 dead letters.
+final class InventoryReaderTest {
+    private static final String DEAD = "%DLQ%g";
+    private static final DataVersion VERSION = new DataVersion(1, 0, 1);
+
+    private volatile int statsCode = ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST;
+
+    private Response answer(Frame request) {
+        return switch (request.code()) {
+            case RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_BROKER ->
+                Response.ok(NameList.topics(List.of()).encode());
+            case RequestCode.GET_ALL_TOPIC_CONFIG ->
+                Response.ok(new TopicConfigs(List.of(TopicConfig.of(DEAD, 1, 6)), VERSION).encode());
+            case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
+                Response.ok(new GroupConfigs(List.of(GroupConfig.named("g")), VERSION).encode());
+            case RequestCode.GET_TOPIC_STATS_INFO -> {
+                var queues = Map.of(new MessageQueue(DEAD, "broker-a", 0), new TopicStats.QueueRange(9, 80, 0));
+                yield Response.ok(new TopicStats(new TreeMap<>(queues), 0).encode());
+            }
+            case RequestCode.GET_BROKER_RUNTIME_INFO -> Response.ok(new KvTable(Map.of()).encode());
+            case RequestCode.GET_BROKER_CONFIG -> Response.ok();
+            case RequestCode.GET_CONSUMER_CONNECTION_LIST ->
+                Response.refuse(ResponseCode.CONSUMER_NOT_ONLINE, "nobody");
+            case RequestCode.GET_CONSUME_STATS -> Response.refuse(statsCode, "no progress");
+            default -> Response.refuse(ResponseCode.SYSTEM_ERROR, "not known here");
+        };
+    }
+
+    private static InventoryReader reader(AnsweringBroker broker) {
+        return new InventoryReader(
+                new RemoteCluster(List.of(Address.parse(broker.address())), CallerIdentity.ANONYMOUS), Set.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ResponseCode.SYSTEM_BUSY, ResponseCode.NO_PERMISSION, ResponseCode.SYSTEM_ERROR})
+    void a_refusal_is_not_read_as_nothing_left(int code) throws Exception {
+        try (var broker = new AnsweringBroker(this::answer)) {
+            assertThat(reader(broker).lagOf("T")).isEmpty();
+            statsCode = code;
+            assertThatThrownBy(() -> reader(broker).lagOf("T"))
+                    .isInstanceOf(Failure.class)
+                    .hasMessageContaining("no progress");
+        }
+    }
+
+    @Test
+    void dead_letters_are_named_but_not_waited_for() throws Exception {
+        try (var broker = new AnsweringBroker(this::answer)) {
+            var old = reader(broker).read();
+            var left = Remainder.of(old, "broker-a", Set.of(), List.of());
+            assertThat(left.isEmpty()).isTrue();
+            assertThat(left.findings())
+                    .singleElement()
+                    .satisfies(finding -> assertThat(finding.why()).startsWith("71 stay on broker-a"));
+            assertThat(TakeoverRules.judge(old)).containsAll(left.findings());
+        }
+    }
+}
