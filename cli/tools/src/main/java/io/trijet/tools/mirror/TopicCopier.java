@@ -45,7 +45,7 @@ record TopicCopier(ClusterAdmin destination, Consumer<String> notes) {
                 topic.ordered(),
                 Collections.emptySortedMap());
         var attributes = ATTRIBUTES.stream()
-                .filter(topic.attributes()::containsKey)
+                .filter(name -> topic.attributes().containsKey(name))
                 .map(name -> "+" + name + "=" + topic.attributes().get(name))
                 .toList();
         for (var broker : admin.leaders().keySet()) put(admin, broker, copy, attributes);
