@@ -3,6 +3,8 @@ package io.trijet.integration.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.cluster.TestCluster;
@@ -142,18 +144,23 @@ final class TakeoverTest {
         assertThat(takeover.type("watch", OldCluster.BROKER, "--once")).doesNotContain("open to producers: ");
     }
 
-    /// The node takes over its address.
+    /// The node takes over its address, and goes on registering with the other one.
     private static void replaceNameServer(OldCluster old, int number, TestCluster cluster, NodePlan node)
             throws Exception {
         var address = old.nameServer(number);
+        var left = number == 0 ? old.nameServer(1) : "";
         old.stop("namesrv" + number);
         assertThat(cluster.trijet("node", "drain", node.name())).startsWith("0 ");
         cluster.process(node.name()).stop(Duration.ofSeconds(30));
         var lines = Files.readAllLines(node.configFile()).stream()
-                .filter(line -> !line.startsWith("register-with"))
+                .map(line -> line.startsWith("register-with") ? "register-with = " + left : line)
                 .map(line -> line.startsWith("namesrv-listen") ? "namesrv-listen = " + address : line)
                 .toList();
         Files.write(node.configFile(), lines);
         cluster.bringBack();
+        if (left.isEmpty()) return;
+        TestCluster.await("the restarted node to lead again")
+                .until(() -> cluster.replications(node.name()).stream().anyMatch(GroupAccount::leads));
+        OldCluster.awaitBrokers(left, CallerIdentity.ANONYMOUS, cluster.plan().groups());
     }
 }
