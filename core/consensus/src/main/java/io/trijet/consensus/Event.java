@@ -2,8 +2,8 @@
 package io.trijet.consensus;
 
 import java.util.List;
-/// An input of the Raft state machine.
 
+/// An input of the Raft state machine.
 public sealed interface Event {
     /// The time of `Consensus.deadlineNanos` has come. Harmless if too early.
     record DeadlinePassed() implements Event {}

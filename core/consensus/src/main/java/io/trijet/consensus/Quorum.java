@@ -2,10 +2,10 @@
 package io.trijet.consensus;
 
 import java.util.List;
+
 /// Computes what a majority of a set of voters has reached. Pure; allocates nothing.
 ///
 /// The majority is always one of all voters; those that do not count now count as not having reached anything.
-
 final class Quorum {
     private Quorum() {}
 

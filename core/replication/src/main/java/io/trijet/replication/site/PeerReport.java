@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+
 /// What a node tells another of itself, on the channel `peer reports`.
 ///
 /// ```
@@ -16,7 +17,6 @@ import java.util.Optional;
 /// `sent` is the sender's clock. `echo` is the `sent` of the last report that it got from the receiver, `held` ago; so
 /// the receiver learns the round trip. Durations are nanoseconds, or -1 if they are not known. Flag 1: it is slow, or
 /// rests.
-
 record PeerReport(long sentNanos, long echoNanos, long heldNanos, Standing standing) {
     private static final byte VERSION = 1;
     private static final int FIXED_BYTES = 42;

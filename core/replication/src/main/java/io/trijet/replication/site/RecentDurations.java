@@ -2,8 +2,8 @@
 package io.trijet.replication.site;
 
 import java.util.Arrays;
-/// The last few measurements of a duration. Their median ignores a single pause. Not thread-safe.
 
+/// The last few measurements of a duration. Their median ignores a single pause. Not thread-safe.
 final class RecentDurations {
     /// Of a duration that was not measured.
     static final long UNKNOWN = -1;

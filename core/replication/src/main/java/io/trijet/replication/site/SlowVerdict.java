@@ -2,11 +2,11 @@
 package io.trijet.replication.site;
 
 import java.time.Duration;
+
 /// Turns the readings of `SlowRule` into a verdict that does not flap. Not thread-safe; has no clock.
 ///
 /// A node becomes slow after several slow readings in a row. Once it is fast again it rests, for a time that doubles
 /// with each relapse, and only then leads again.
-
 final class SlowVerdict {
     static final int READINGS_IN_A_ROW = 6;
     static final long FIRST_REST_NANOS = Duration.ofSeconds(30).toNanos();

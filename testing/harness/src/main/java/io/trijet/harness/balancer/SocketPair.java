@@ -3,8 +3,8 @@ package io.trijet.harness.balancer;
 
 import java.io.IOException;
 import java.net.Socket;
-/// A client's connection and the one to a node that it is passed on to.
 
+/// A client's connection and the one to a node that it is passed on to.
 record SocketPair(Socket client, Socket node) {
     private static final int PIECE_BYTES = 16 * 1024;
 

@@ -2,8 +2,8 @@
 package io.trijet.harness.failover;
 
 import java.util.Locale;
-/// What `trijet failover --fault` does, as steps of a trial.
 
+/// What `trijet failover --fault` does, as steps of a trial.
 enum FailoverFault {
     KILL("kill busiest"),
     PAUSE("pause busiest"),
