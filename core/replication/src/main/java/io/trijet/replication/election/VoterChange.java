@@ -9,6 +9,7 @@ import io.trijet.replication.WantedVoters;
 import io.trijet.replication.leader.LeaderRole;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Chooses the voters to which a leader changes its shard now (`raft`). Keeps nothing: a leader that takes over
 /// comes to the same.
@@ -61,14 +62,16 @@ public final class VoterChange {
     }
 
     /// Who leads next if this member does not vote any more: whoever has most of the log.
-    public Optional<NodeId> successor(LeaderRole leading, VotingConfiguration now) {
+    /// A member that `yields` would refuse the lead.
+    public Optional<NodeId> successor(LeaderRole leading, VotingConfiguration now, Predicate<NodeId> yields) {
         if (now.isJoint() || now.contains(membership.numberOf(membership.self()))) return Optional.empty();
         Optional<NodeId> best = Optional.empty();
         for (var member : membership.others()) {
             var replicator = leading.replicator(member);
             boolean isBetter = best.isEmpty()
                     || replicator.onDisk() > leading.replicator(best.get()).onDisk();
-            if (admission.isVoter(member) && replicator.isInSync() && isBetter) best = Optional.of(member);
+            if (admission.isVoter(member) && replicator.isInSync() && !yields.test(member) && isBetter)
+                best = Optional.of(member);
         }
         return best;
     }

@@ -93,7 +93,7 @@ final class RaftReplication extends ReplicatedMember {
                 transfers,
                 admission,
                 new LeadHandover.Policies(
-                        leading -> voterChange.successor(leading, configurations.voting()),
+                        leading -> voterChange.successor(leading, configurations.voting(), detector::yields),
                         new PreferredLeaderPolicy(membership, detector, admission, limits.preferred(), sites),
                         new LeaderBalancer(membership, detector, admission, given.leaderCounts(), sites)));
     }
