@@ -51,13 +51,13 @@ record TopicCopier(ClusterAdmin destination, Consumer<String> notes) {
         for (var broker : admin.leaders().keySet()) put(admin, broker, copy, attributes);
     }
 
-    /// Without the last attribute, as long as the broker refuses them.
+    /// Without the last attribute, as long as the broker refuses them. One that is only busy must not get fewer.
     private static void put(TopicAdmin admin, String broker, TopicConfig topic, List<String> attributes)
             throws Failure {
         try {
             admin.put(broker, topic, String.join(",", attributes));
         } catch (Failure e) {
-            if (attributes.isEmpty() || e.code() == ExitCode.UNREACHABLE) throw e;
+            if (attributes.isEmpty() || e.code() != ExitCode.REFUSED) throw e;
             put(admin, broker, topic, attributes.subList(0, attributes.size() - 1));
         }
     }
