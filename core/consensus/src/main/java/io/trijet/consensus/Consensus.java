@@ -61,6 +61,7 @@ public final class Consensus {
             case Event.Acknowledged told -> onAcknowledged(told);
             case Event.Received(int from, boolean counts, var message) -> voteHandler.onMessage(from, counts, message);
             case Event.Zones(var zones) -> onZones(zones);
+            case Event.Recovered(var generation) -> member.enter(generation);
             case Event.Transfer(int to) -> onTransfer(to);
             case Event.Read(long token) -> onRead(token);
             case Event.CommittedTo(long position) -> onCommittedTo(position);
@@ -157,6 +158,17 @@ public final class Consensus {
 
     public VotingConfiguration configuration() {
         return member.configuration();
+    }
+
+    /// The leader if it was at work shortly before the last step: this member if a majority has answered it, or the one
+    /// that it has heard. Time-outs may have grown, and one without a vote has none, so `leader` can be long gone.
+    public OptionalInt workingLeader() {
+        long heardNanos = switch (member.roleState()) {
+            case Follower follower -> follower.heardNanos();
+            case Candidate _ -> Long.MIN_VALUE;
+            case Leader leader -> leader.answeredNanos();
+        };
+        return heardNanos > member.nowNanos() - member.config().maxElectionNanos() ? leader() : OptionalInt.empty();
     }
 
     /// True if no leadership has ended early lately and no member was silent for long.

@@ -63,4 +63,7 @@ public sealed interface Event {
     /// As follower: the safe end (Raft's commit index) as the leader told it, but not above the part of the
     /// log that is known to equal the leader's.
     record CommittedTo(long position) implements Event {}
+
+    /// This member belongs to a newer generation from now on. What it knew to be committed may be cut off.
+    record Recovered(Generation generation) implements Event {}
 }

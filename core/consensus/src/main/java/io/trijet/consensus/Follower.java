@@ -25,6 +25,10 @@ final class Follower implements RoleState {
         return leader;
     }
 
+    long heardNanos() {
+        return heardNanos;
+    }
+
     boolean follows(int other) {
         return leader.isPresent() && leader.getAsInt() == other;
     }

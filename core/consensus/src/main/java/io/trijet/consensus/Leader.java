@@ -151,7 +151,12 @@ final class Leader implements RoleState {
     }
 
     private long lastQuorumNanos() {
-        return Math.max(sinceNanos, member.configuration().reached(echoes, counting));
+        return Math.max(sinceNanos, answeredNanos());
+    }
+
+    /// When it sent the last message that a majority has answered.
+    long answeredNanos() {
+        return member.configuration().reached(echoes, counting);
     }
 
     private long quorumDeadlineNanos() {

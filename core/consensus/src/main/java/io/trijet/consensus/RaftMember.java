@@ -252,6 +252,17 @@ final class RaftMember {
         follow(leader, deadlineNanos, why);
     }
 
+    /// Enters a newer generation, in which only its founder votes at first.
+    void enter(Generation generation) {
+        configuration = generation.founders();
+        committed = 0;
+        reached = last.position();
+        timeouts.excuse();
+        var first = new HardState(generation.firstTerm(), OptionalInt.empty());
+        enter(first, OptionalInt.empty(), "forced recovery " + generation.number());
+        if (roleState instanceof Follower follower) follower.waitUntil(after(config().first()));
+    }
+
     private void endTerm() {
         if (leaderOfTerm.isPresent()) timeouts.replaces(leaderOfTerm.getAsInt(), !roleState.isLeaderGone(), nowNanos);
         else timeouts.nobodyLed(nowNanos);

@@ -49,6 +49,7 @@ final class Fingerprint {
     }
 
     private static long of(Object value, long hash) throws IllegalAccessException {
+        if (value instanceof int[] ints) return mix(hash, Arrays.hashCode(ints));
         if (value instanceof long[] longs) return mix(hash, Arrays.hashCode(longs));
         boolean isState = value.getClass().getPackage() == Consensus.class.getPackage()
                 && !value.getClass().isRecord();

@@ -14,6 +14,9 @@ import java.util.random.RandomGenerator;
 ///
 /// What is durable is `ballot`, the first `persisted` records of `log`, and `safeMark`.
 final class ModelMember {
+    // Where the two sets of voters lie in a record, above its term.
+    private static final int VOTERS = 40, NEXT = 52;
+
     final int number;
     final int members;
     /// Who votes before the log says anything.
@@ -22,6 +25,7 @@ final class ModelMember {
     final List<Long> log = new ArrayList<>();
     final List<SentMessage> outbox = new ArrayList<>();
     HardState hardState = HardState.EMPTY;
+    Generation generation = Generation.FIRST;
     int persisted;
     long safeMark;
     /// False: what is appended stays in memory until `persist`.
@@ -88,6 +92,15 @@ final class ModelMember {
         safeMark = 0;
     }
 
+    /// Only the founder counts at first, and only it can rely on what it knew to be committed.
+    void enter(Generation newer, boolean isFounder) {
+        generation = newer;
+        isStranger = !isFounder;
+        if (isStranger) safeMark = 0;
+        step(new Event.Recovered(newer));
+        step(new Event.Eligible(isFounder));
+    }
+
     void step(Event event) {
         if (!isUp) return;
         perform(core().step(nowNanos, event));
@@ -131,8 +144,8 @@ final class ModelMember {
         var next = leads() ? core().towards(MemberSet.ofBits(wanted)) : Optional.<VotingConfiguration>empty();
         if (next.isEmpty()) return false;
         log.add(core().term()
-                | next.get().voters().bits().longValueExact() << 16
-                | next.get().next().bits().longValueExact() << 32);
+                | next.get().voters().bits().longValueExact() << VOTERS
+                | next.get().next().bits().longValueExact() << NEXT);
         step(new Event.LogEndsAt(last()));
         configure();
         if (writesThrough) persist();
@@ -143,11 +156,12 @@ final class ModelMember {
     private VotingConfiguration configuration() {
         for (int i = log.size(); i > 0; i--) {
             long record = log.get(i - 1);
-            if (record >>> 16 != 0)
+            if (termOf(record) < generation.firstTerm()) break;
+            if (record >>> VOTERS != 0)
                 return new VotingConfiguration(
-                        MemberSet.ofBits(record >>> 16 & 0xFFFF), MemberSet.ofBits(record >>> 32), i);
+                        MemberSet.ofBits(record >>> VOTERS & 0xFFF), MemberSet.ofBits(record >>> NEXT), i);
         }
-        return initial;
+        return generation.isFirst() ? initial : generation.founders();
     }
 
     private void configure() {
@@ -156,7 +170,7 @@ final class ModelMember {
     }
 
     static long termOf(long record) {
-        return record & 0xFFFF;
+        return record & ((1L << VOTERS) - 1);
     }
 
     void persist() {

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.consensus;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The forced recoveries that a shard has gone through, oldest first. Pure.
+///
+/// Each begins a generation, whose terms are above all of the generations before. Raft's guarantees hold within a
+/// generation; of an earlier one, only what the founder's log had is kept. Members of different generations exchange
+/// nothing but their generations.
+public record Generation(List<Founding> foundings) {
+    /// That of a shard which was never recovered.
+    public static final Generation FIRST = new Generation(List.of());
+
+    /// Generation `n` begins with term `n` times this, and a million for each number of its founder: people can read
+    /// both from a term, and rivals do not write the same terms.
+    public static final long TERMS = 1_000_000_000;
+
+    private static final long TERMS_OF_A_FOUNDER = 1_000_000;
+
+    /// Older foundings are forgotten: a member that has missed as many is a rival.
+    public static final int MAX_FOUNDINGS = 64;
+
+    /// One forced recovery. Member `founder` went on alone with its log, which the generations before have up to `fork`
+    /// at most. `id` is drawn at random, and tells apart recoveries that did not know of each other.
+    public record Founding(long firstTerm, long id, int founder, LogEnd fork) {
+        public Founding {
+            if (firstTerm <= fork.term() || firstTerm < TERMS)
+                throw new IllegalArgumentException("no generation begins with term " + firstTerm + " after " + fork);
+            if (founder < 0 || founder >= VotingConfiguration.MAX_NUMBERS)
+                throw new IllegalArgumentException("no member has number " + founder);
+        }
+    }
+
+    /// What another generation is to this one.
+    public enum Kin {
+        SAME,
+        ANCESTOR,
+        DESCENDANT,
+        /// Each has a recovery that the other does not know. Only an operator can say which log goes on.
+        RIVAL
+    }
+
+    public Generation {
+        foundings = List.copyOf(foundings);
+        if (foundings.size() > MAX_FOUNDINGS) throw new IllegalArgumentException(foundings.size() + " foundings");
+    }
+
+    public boolean isFirst() {
+        return foundings.isEmpty();
+    }
+
+    /// Nobody leads in this term: the founder is elected in the next.
+    public long firstTerm() {
+        return isFirst() ? 0 : foundings.getLast().firstTerm;
+    }
+
+    public long number() {
+        return firstTerm() / TERMS;
+    }
+
+    public long id() {
+        return isFirst() ? 0 : foundings.getLast().id;
+    }
+
+    /// Who votes when the generation begins.
+    public VotingConfiguration founders() {
+        return VotingConfiguration.of(MemberSet.of(foundings.getLast().founder), 0);
+    }
+
+    /// The generation that a member of this one begins, whose term is `term` and whose log is durable up to `end`. It
+    /// descends from the `rivals` too, and continues none of their logs.
+    public Generation next(long term, long id, int founder, LogEnd end, Collection<Generation> rivals) {
+        var all = new LinkedHashSet<>(foundings);
+        rivals.forEach(rival -> all.addAll(rival.foundings));
+        var longer = new ArrayList<>(all);
+        longer.sort(Comparator.comparingLong(Founding::firstTerm));
+        var fork = end;
+        for (var founding : longer) {
+            boolean isCommon = foundings.contains(founding)
+                    && rivals.stream().allMatch(rival -> rival.foundings.contains(founding));
+            if (!isCommon && founding.fork.position() < fork.position()) fork = founding.fork;
+        }
+        long highest = longer.isEmpty() ? term : Math.max(term, longer.getLast().firstTerm);
+        longer.add(new Founding((highest / TERMS + 1) * TERMS + founder * TERMS_OF_A_FOUNDER, id, founder, fork));
+        return new Generation(longer.subList(Math.max(0, longer.size() - MAX_FOUNDINGS), longer.size()));
+    }
+
+    /// From this position on the log may differ from what members of other generations have served.
+    public long fork() {
+        return foundings.getLast().fork.position();
+    }
+
+    /// What `other` is to a member of this generation whose term is `term`.
+    public Kin kinOf(Generation other, long term) {
+        if (other.id() == id() && other.firstTerm() == firstTerm()) return Kin.SAME;
+        if (descendsFrom(other)) return Kin.ANCESTOR;
+        return other.descendsFrom(this) && other.firstTerm() > term ? Kin.DESCENDANT : Kin.RIVAL;
+    }
+
+    private boolean descendsFrom(Generation other) {
+        return other.isFirst() ? !isFirst() : foundings.contains(other.foundings.getLast());
+    }
+
+    /// The lowest position from which a recovery after `term` has written the log anew; `Long.MAX_VALUE` if there was
+    /// none.
+    public long forkAfter(long term) {
+        return after(term).mapToLong(founding -> founding.fork.position()).min().orElse(Long.MAX_VALUE);
+    }
+
+    /// Up to where this generation surely continues `log`, which has no record of it; the log's start if that cannot
+    /// be told.
+    public long sharedWith(TermHistory log, long lastTerm, long committed) {
+        long shared = log.end();
+        for (var founding : after(lastTerm).toList()) {
+            var fork = founding.fork;
+            // It goes on from a generation in between, whose founding counts.
+            if (fork.term() / TERMS > lastTerm / TERMS) continue;
+            var theirs = new TermHistory(0, fork.position(), List.of(new TermHistory.Term(fork.term(), 0)));
+            // A log of a later term has what was committed before.
+            shared = Math.min(
+                    shared,
+                    fork.term() > lastTerm ? committed : log.commonWith(theirs).orElse(log.start()));
+        }
+        return shared;
+    }
+
+    private Stream<Founding> after(long term) {
+        return foundings.stream().filter(founding -> founding.firstTerm > term);
+    }
+}

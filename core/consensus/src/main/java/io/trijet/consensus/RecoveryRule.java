@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.consensus;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+
+/// Decides whether a shard may be recovered by force, by which member, and whether that may lose what was committed.
+/// Pure.
+public final class RecoveryRule {
+    private RecoveryRule() {}
+
+    /// How a member stands that has answered.
+    ///
+    /// - `isWhole`: its log is not damaged, and it has the state that belongs to it.
+    /// - `counts`: besides, it has forgotten nothing that it promised.
+    /// - `leader`: see `Consensus.workingLeader`.
+    /// - `needsTwoZones`: as leader it would commit only what two zones have.
+    public record Survivor(
+            int member,
+            LogEnd last,
+            long committed,
+            VotingConfiguration voters,
+            boolean isWhole,
+            boolean counts,
+            OptionalInt leader,
+            boolean needsTwoZones) {}
+
+    public sealed interface Verdict {
+        /// There is a leader, or a majority that can elect one.
+        record Needless() implements Verdict {}
+
+        /// No survivor has a log to go on with.
+        record NoLog() implements Verdict {}
+
+        /// `founder` has the most complete log. Unless `mayLose`, it has all that was committed.
+        record Possible(int founder, boolean mayLose) implements Verdict {}
+    }
+
+    private static final Comparator<Survivor> BY_LOG = Comparator.comparing(Survivor::last)
+            .thenComparing(Survivor::counts)
+            .thenComparing(Survivor::member, Comparator.reverseOrder());
+
+    /// `zoneOf` a member's number is empty if it is not known.
+    public static Verdict judge(List<Survivor> survivors, IntFunction<String> zoneOf) {
+        if (isLed(survivors)) return new Verdict.Needless();
+        var counting = survivors.stream().filter(Survivor::counts).toList();
+        var holders = MemberSet.of(counting.stream().mapToInt(Survivor::member));
+        var voters = counting.stream().max(BY_LOG).map(Survivor::voters);
+        if (voters.isPresent() && voters.get().isMajority(holders)) return new Verdict.Needless();
+        var founder = founder(survivors);
+        if (founder.isEmpty()) return new Verdict.NoLog();
+        boolean hasAll = voters.isPresent()
+                && isSettled(voters.get(), counting)
+                && meetEveryQuorum(counting, voters.get().voters(), zoneOf);
+        return new Verdict.Possible(founder.get().member, !hasAll);
+    }
+
+    /// A leader that answers speaks for itself: it may be heard and have no majority.
+    private static boolean isLed(List<Survivor> survivors) {
+        var answering = MemberSet.of(survivors.stream().mapToInt(Survivor::member));
+        return survivors.stream()
+                .anyMatch(survivor -> survivor.leader.stream()
+                        .anyMatch(leader -> leader == survivor.member || !answering.contains(leader)));
+    }
+
+    /// The same where an operator has chosen the survivors' generation over a rival, whose log is lost.
+    public static Verdict overRival(List<Survivor> survivors) {
+        return founder(survivors)
+                .<Verdict>map(founder -> new Verdict.Possible(founder.member, true))
+                .orElse(new Verdict.NoLog());
+    }
+
+    private static Optional<Survivor> founder(List<Survivor> survivors) {
+        return survivors.stream()
+                .filter(survivor -> survivor.isWhole && survivor.last.position() > 0)
+                .max(BY_LOG);
+    }
+
+    /// Around a change of the voters, others may have committed something.
+    private static boolean isSettled(VotingConfiguration voters, List<Survivor> counting) {
+        return !voters.isJoint()
+                && counting.stream()
+                        .anyMatch(survivor -> survivor.voters.equals(voters) && survivor.committed >= voters.end());
+    }
+
+    /// True if the other voters cannot have committed anything by themselves.
+    private static boolean meetEveryQuorum(List<Survivor> counting, MemberSet voters, IntFunction<String> zoneOf) {
+        var holders = MemberSet.of(counting.stream().mapToInt(Survivor::member));
+        var missing = voters.only(voter -> !holders.contains(voter));
+        if (!Quorum.isMajority(missing, voters)) return true;
+        var missingZones = zones(missing, zoneOf);
+        var allZones = zones(voters, zoneOf);
+        return counting.stream().allMatch(Survivor::needsTwoZones)
+                && missingZones.size() == 1
+                && allZones.size() > 1
+                && !allZones.contains("");
+    }
+
+    private static Set<String> zones(MemberSet members, IntFunction<String> zoneOf) {
+        return members.stream().mapToObj(zoneOf).collect(Collectors.toSet());
+    }
+}
