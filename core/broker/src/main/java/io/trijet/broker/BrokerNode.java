@@ -29,6 +29,9 @@ import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.Credentials;
 import io.trijet.replication.Membership;
 import io.trijet.replication.PromoteOutcome;
+import io.trijet.replication.RecoveryOutcome;
+import io.trijet.replication.RecoveryWish;
+import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.VotersView;
 import io.trijet.replication.TransferOutcome;
 import io.trijet.replication.clock.NodeClock;
@@ -59,6 +62,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -133,13 +137,15 @@ public final class BrokerNode implements AutoCloseable {
 
     /// The voters of each shard, as far as they are known here.
     private List<VotersView> voting() {
-        if (config.nodes().list().isAsFormed()) return List.of(new VotersView(nodes.formedWith(), Set.of()));
-        return replicas.all().stream()
+        var kept = replicas.all().stream()
                 .filter(shard -> config.nodes().keeps(shard.number(), config.self()))
                 .flatMap(shard -> shard.picture().stream())
-                .map(status -> status.shard().replication().voters())
-                .distinct()
+                .map(status -> status.shard().replication())
                 .toList();
+        boolean areAsFormed = config.nodes().list().isAsFormed()
+                && kept.stream().allMatch(shard -> shard.recovery().isRestored());
+        if (areAsFormed) return List.of(new VotersView(nodes.formedWith(), Set.of()));
+        return kept.stream().map(ReplicationView::voters).distinct().toList();
     }
 
     /// Formats an empty data directory and returns its directory id. A node counts in its cluster once every
@@ -226,6 +232,11 @@ public final class BrokerNode implements AutoCloseable {
     /// Makes this node lead the shard, as `Replication.promote` does. The outcome comes on the shard's lane.
     public void promote(String shardName, boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
         replicas.named(shardName).promote(acceptDataLoss, outcome);
+    }
+
+    /// Recovers the shard by force, as `ReplicaHandle.recover` does. The outcome comes on the shard's lane.
+    public void recover(String shardName, RecoveryWish wish, ObjLongConsumer<RecoveryOutcome> outcome) {
+        replicas.named(shardName).recover(wish, outcome);
     }
 
     /// Hands the lead of the shard to another member, as `Replication.transfer` does, whichever member leads. The
@@ -346,7 +357,8 @@ public final class BrokerNode implements AutoCloseable {
         return Stream.of(
                         troubles.toList(),
                         cluster.retention().warnings(),
-                        parts.site().warnings())
+                        parts.site().warnings(),
+                        replicas.warnings())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -45,6 +45,9 @@ public final class FeatureLevel {
     /// The settings that say who leads.
     public static final int SITES = 4;
 
+    /// Forced recovery, and the generations that it begins.
+    public static final int RECOVERY = 4;
+
     public static final int NEWEST = OWNERSHIP;
 
     private static final String FILE = "LEVEL";

@@ -39,6 +39,16 @@ public interface Replication extends AutoCloseable {
     /// to acknowledge nothing older, and it has the latest log. The outcome comes once.
     void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome);
 
+    /// Lets this member go on alone in a new generation (`raft`), if no majority answers and no member that does has a
+    /// more complete log. The outcome comes once, within about a second.
+    default void recover(RecoveryWish wish, Consumer<RecoveryOutcome> outcome) {
+        outcome.accept(RecoveryOutcome.refused("only mode raft needs a majority: see 'trijet promote --help'", 0));
+    }
+
+    default RecoveryStatus recovery() {
+        return RecoveryStatus.NEVER;
+    }
+
     /// Hands the lead to another member (`raft`), as Raft's leadership transfer does: it ends within a bounded
     /// wait, and while it runs nothing is appended (`Listener.fenced`). The outcome comes once.
     void transfer(NodeId to, Consumer<TransferOutcome> outcome);
@@ -110,6 +120,9 @@ public interface Replication extends AutoCloseable {
         /// before, and all below `position` is safe. It should be durable when this returns. Until the latest
         /// checkpoint is as young, it comes again at each start, before anything else.
         void restored(long position, byte[] state);
+
+        /// This member belongs to a newer generation now, whose log may go on differently.
+        default void recovered() {}
 
         /// This member leads and is about to hand over: what is appended during this call goes to the next leader.
         default void handsOver() {}

@@ -29,6 +29,7 @@ public record ReplicationView(
         long cutBytes,
         long cutMessages,
         VotersView voters,
+        RecoveryStatus recovery,
         List<LeadershipChange> changes,
         List<ReplicaView> replicas) {
 

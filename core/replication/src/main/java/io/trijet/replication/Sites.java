@@ -15,6 +15,11 @@ public interface Sites {
         return List.of();
     }
 
+    /// Empty if it is not known.
+    default String zoneOf(NodeId member) {
+        return "";
+    }
+
     /// False for a member outside of the zones that are preferred to lead.
     default boolean isInLeaderZone(NodeId member) {
         return true;

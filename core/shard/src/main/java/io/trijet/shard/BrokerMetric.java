@@ -8,6 +8,8 @@ public enum BrokerMetric implements Metric {
     MESSAGES_IN(Unit.COUNT, "Messages appended for producers."),
     MESSAGE_BYTES_IN(Unit.BYTES, "Bytes that producers' messages took in the log."),
     SENDS_REFUSED(Unit.COUNT, "Send requests refused by a rule."),
+    OFFSETS_DISTRUSTED(
+            Unit.COUNT, "Pulls and commits after a forced recovery whose offset may count messages that were lost."),
     SENDS_REFUSED_TRANSACTIONAL(
             Unit.COUNT, "Transactional messages refused: too many are undecided, or they are delayed or in a batch."),
     SENDS_REFUSED_DELAYED(Unit.COUNT, "Delayed and timed messages refused: too far ahead, too many, or in a batch."),

@@ -58,7 +58,8 @@ public final class OffsetHandler implements Feature {
             BrokerTopics topics,
             SharedMemberships memberships,
             StateMachine machine,
-            StateProposals changes) {}
+            StateProposals changes,
+            StaleOffsets stale) {}
 
     private final ShardContext context;
     private final Parts parts;
@@ -196,6 +197,7 @@ public final class OffsetHandler implements Feature {
             exchange.refuse(ResponseCode.INVALID_PARAMETER, "offset " + request.queueOffset() + " is negative");
         } else if (exists(request.topic(), request.queueId(), exchange) && !isForTheLeader(exchange)) {
             var queue = new QueueKey(request.topic(), request.queueId());
+            if (isStale(request, queue, exchange)) return;
             boolean isForwarded = exchange.request().fields().get(ProgressForwarder.IF_FURTHER) != null;
             var fault = isForwarded
                     ? offsets.commitIfFurther(request.group(), queue, request.queueOffset())
@@ -203,6 +205,18 @@ public final class OffsetHandler implements Feature {
             fault.ifPresentOrElse(
                     why -> exchange.refuse(ResponseCode.SYSTEM_BUSY, why), () -> exchange.answer(Response.ok()));
         }
+    }
+
+    /// True if the exchange is answered, because the offset may count messages that were lost.
+    private boolean isStale(ConsumerRequest.UpdateConsumerOffset request, QueueKey queue, Exchange exchange) {
+        if (!parts.stale.areSought(request.group())) return false;
+        var reader = new StaleOffsets.Reader(exchange.connection().remote(), request.group(), queue);
+        if (parts.stale.correction(reader, request.queueOffset()).isEmpty()) return false;
+        exchange.refuse(
+                ResponseCode.SYSTEM_ERROR,
+                "offset " + request.queueOffset()
+                        + " may count messages that a forced recovery has lost: consume up to it, or reset the group's offsets");
+        return true;
     }
 
     private void earliest(ConsumerRequest.EarliestStoreTime request, Exchange exchange) {

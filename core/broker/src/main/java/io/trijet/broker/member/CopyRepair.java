@@ -9,7 +9,9 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeList;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,10 +26,18 @@ public final class CopyRepair implements Feature {
     private final ClusterMembers members;
     private final FailureDetector detector;
     private final BooleanSupplier leads;
+    private final Supplier<Set<NodeId>> givenUp;
     private boolean isAsked;
     private long quietUntilNanos;
 
-    public CopyRepair(ShardContext context, ClusterMembers members, FailureDetector detector, BooleanSupplier leads) {
+    /// `givenUp`: the nodes without which an operator has recovered a shard.
+    public CopyRepair(
+            ShardContext context,
+            ClusterMembers members,
+            FailureDetector detector,
+            BooleanSupplier leads,
+            Supplier<Set<NodeId>> givenUp) {
+        this.givenUp = givenUp;
         this.context = context;
         this.members = members;
         this.detector = detector;
@@ -40,7 +50,8 @@ public final class CopyRepair implements Feature {
         if (isAsked || !leads.getAsBoolean()) return;
         var list = context.config().nodes().list();
         long after = context.config().limits().get(Limit.REPAIR_AFTER);
-        RepairRule.next(list, this::silentNanos, after, this::isAllowed)
+        RepairRule.withoutLost(list, node -> givenUp.get().contains(node) && isDown(node))
+                .or(() -> RepairRule.next(list, this::silentNanos, after, this::isAllowed))
                 .filter(this::isAllowed)
                 .ifPresent(this::change);
     }
@@ -65,6 +76,10 @@ public final class CopyRepair implements Feature {
         if (now - quietUntilNanos < 0) return;
         quietUntilNanos = now + QUIET_NANOS;
         LOG.warn("a node stays away or is back, and no copy moves why=\"{}\"", why);
+    }
+
+    private boolean isDown(NodeId node) {
+        return detector.health(node).state() == MemberHealth.State.DOWN;
     }
 
     private long silentNanos(NodeId node) {

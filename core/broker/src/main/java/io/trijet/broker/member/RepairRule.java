@@ -27,6 +27,14 @@ final class RepairRule {
                 .or(() -> repaired(list, silentNanos, afterNanos));
     }
 
+    /// The next list if a node `isLost` by an operator's word: that needs no wait, and several may be.
+    static Optional<NodeList> withoutLost(NodeList list, Predicate<NodeId> isLost) {
+        var voters = list.with(Role.VOTER);
+        int copies = list.placement().copies();
+        if (copies == 0 || voters.size() <= copies) return Optional.empty();
+        return voters.stream().filter(isLost).findFirst().map(node -> list.with(node, Role.AWAY));
+    }
+
     private static Optional<NodeList> repaired(NodeList list, ToLongFunction<NodeId> silentNanos, long afterNanos) {
         var voters = list.with(Role.VOTER);
         var silent = voters.stream()

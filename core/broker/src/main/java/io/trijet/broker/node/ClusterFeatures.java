@@ -18,6 +18,7 @@ import io.trijet.broker.member.Departures;
 import io.trijet.broker.member.DiskBalance;
 import io.trijet.broker.member.DiskExchange;
 import io.trijet.broker.member.NewShards;
+import io.trijet.broker.member.RecoveredNodeList;
 import io.trijet.broker.member.ShardGrowth;
 import io.trijet.broker.member.ZoneListing;
 import io.trijet.broker.route.AddressExchange;
@@ -45,7 +46,13 @@ final class ClusterFeatures {
         return List.of(
                 clusterUpgrade(services),
                 members,
-                new CopyRepair(context, members, services.node().detector(), services.leadership()::isHere),
+                new RecoveredNodeList(context, log(services)),
+                new CopyRepair(
+                        context,
+                        members,
+                        services.node().detector(),
+                        services.leadership()::isHere,
+                        cluster.nodes()::givenUp),
                 new Departures(context, members, cluster.nodes()::isFulfilled, services.leadership()::isHere),
                 new ZoneListing(
                         context,

@@ -18,6 +18,7 @@ import io.trijet.broker.group.RegistrationBarrier;
 import io.trijet.broker.group.RegistrationExchange;
 import io.trijet.broker.group.RelayedRequests;
 import io.trijet.broker.group.RequestModes;
+import io.trijet.broker.group.StaleOffsets;
 import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.pop.AckHandler;
 import io.trijet.broker.pop.PopHandler;
@@ -48,7 +49,12 @@ final class ConsumerFeatures {
         if (context.isFirst()) features.addAll(ofMembers(services, groups, deletions, peers));
         features.add(groupProgress(services, offsets));
         var starts = groupStarts(services);
-        features.add(offsetHandler(services, offsets, groups, starts));
+        var stale = new StaleOffsets(
+                services.replication(),
+                services.storage().queues(),
+                services.state().machine(),
+                context.meter());
+        features.add(offsetHandler(services, offsets, groups, starts, stale));
         var pop = popParts(services, starts);
         var pops = new PopHandler(context, pop, groups);
         features.add(pullHandler(
@@ -59,6 +65,7 @@ final class ConsumerFeatures {
                         memberships,
                         groups,
                         offsets,
+                        stale,
                         peers,
                         pops::pulled)));
         features.add(sendBackHandler(services, groups, sends));
@@ -149,7 +156,11 @@ final class ConsumerFeatures {
     }
 
     private static OffsetHandler offsetHandler(
-            ShardServices services, ConsumerOffsets offsets, SubscriptionGroups groups, GroupStarts starts) {
+            ShardServices services,
+            ConsumerOffsets offsets,
+            SubscriptionGroups groups,
+            GroupStarts starts,
+            StaleOffsets stale) {
         var state = services.state();
         var parts = new OffsetHandler.Parts(
                 services.replication(),
@@ -159,7 +170,8 @@ final class ConsumerFeatures {
                 state.topics(),
                 services.node().clients().memberships(),
                 state.machine(),
-                state.changes());
+                state.changes(),
+                stale);
         return new OffsetHandler(services.context(), parts, offsets, groups, starts);
     }
 

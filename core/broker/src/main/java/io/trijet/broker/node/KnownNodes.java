@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -33,6 +34,7 @@ public final class KnownNodes {
     private final Environment environment;
     private final List<Runnable> listeners = new ArrayList<>();
     private final Map<Integer, VotersView> voters = new ConcurrentHashMap<>();
+    private final Set<Integer> recovering = ConcurrentHashMap.newKeySet();
     private volatile Set<NodeId> formedWith = Set.of();
     private volatile Set<NodeId> wanted = Set.of();
     /// The one that removed this node, if any did.
@@ -71,6 +73,20 @@ public final class KnownNodes {
     void tell(int shard, ReplicationView now) {
         if (now.leader().isPresent()) voters.put(shard, now.voters());
         else voters.remove(shard);
+        if (now.recovery().isRestored()) recovering.remove(shard);
+        else recovering.add(shard);
+    }
+
+    /// The nodes that are to vote in a shard which was recovered by force without them, and do not yet.
+    Set<NodeId> givenUp() {
+        var found = new TreeSet<NodeId>();
+        for (int shard : recovering) {
+            var now = voters.get(shard);
+            if (now == null) continue;
+            for (var node : config.nodes().list().votersOf(shard))
+                if (!now.now().contains(node)) found.add(node);
+        }
+        return found;
     }
 
     /// True if every shard that clients know has a leader, and no other voters than the list wants.

@@ -2,11 +2,14 @@
 package io.trijet.broker.node;
 
 import io.trijet.replication.Membership;
+import io.trijet.replication.ReplicationView;
 import io.trijet.shard.config.AddedShard;
 import io.trijet.shard.config.NodeConfig;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -102,6 +105,24 @@ public final class NodeReplicas {
 
     public List<ReplicaHandle> all() {
         return all;
+    }
+
+    /// What an operator has to see to after a forced recovery.
+    public List<String> warnings() {
+        return all.stream()
+                .flatMap(replica -> replica.picture().stream())
+                .flatMap(status -> warning(status.shard().replication()).stream())
+                .toList();
+    }
+
+    private static Optional<String> warning(ReplicationView shard) {
+        var recovery = shard.recovery();
+        if (!recovery.conflict().isEmpty())
+            return Optional.of(shard.shard() + " is stopped here: " + recovery.conflict());
+        if (recovery.isRestored()) return Optional.empty();
+        return Optional.of(shard.shard() + " was recovered by force, and only "
+                + new TreeSet<>(shard.voters().now())
+                + " must have a message before it is acknowledged: start or replace the other nodes");
     }
 
     public ReplicaHandle first() {

@@ -16,6 +16,8 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.Request;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.PromoteOutcome;
+import io.trijet.replication.RecoveryOutcome;
+import io.trijet.replication.RecoveryWish;
 import io.trijet.replication.Replication;
 import io.trijet.replication.TransferOutcome;
 import io.trijet.shard.config.NodeList;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /// One shard's replica as the rest of the node uses it, from any thread: passes each call to the shard's lane.
 /// Outcomes come on that lane.
@@ -107,6 +110,12 @@ public final class ReplicaHandle implements ShardEndpoint {
 
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
         lane.post(() -> replication.promote(acceptDataLoss, outcome));
+    }
+
+    /// With the outcome comes the store time of the newest message that is known to be safe here; 0 if there is none.
+    public void recover(RecoveryWish wish, ObjLongConsumer<RecoveryOutcome> outcome) {
+        var appender = services.writing().appender();
+        lane.post(() -> replication.recover(wish, found -> outcome.accept(found, appender.newestTimestamp())));
     }
 
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {

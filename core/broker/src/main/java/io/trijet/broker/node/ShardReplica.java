@@ -121,6 +121,7 @@ final class ShardReplica implements Replication.Listener {
         boolean ready = started
                 && !draining
                 && !awaitsState
+                && !services.replication().recovery().isSuperseded()
                 && parts.indexer().hasCaughtUp()
                 && (context.isFirst() || catalog.isKnown());
         return ready && (!leads || appender.isLeading());
@@ -175,6 +176,11 @@ final class ShardReplica implements Replication.Listener {
             parts.features().forEach(feature -> feature.leadership(now));
             if (following.leader().isPresent()) requests.serveParked();
         }
+    }
+
+    @Override
+    public void recovered() {
+        if (context.isFirst()) catalog.lapse();
     }
 
     @Override

@@ -88,6 +88,7 @@ final class ViewPublisher {
         services.node()
                 .site()
                 .refusal(services.context()::isKeptBy)
+                .filter(_ -> !services.leadership().waivesZones())
                 .ifPresent(why -> found.addFirst(new Refusal(Refusal.Kind.SENDS, why)));
         return found;
     }

@@ -2,6 +2,7 @@
 package io.trijet.broker.pull;
 
 import io.trijet.broker.filter.SqlFilter;
+import io.trijet.broker.group.StaleOffsets;
 import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.body.Subscription;
@@ -27,6 +28,9 @@ final class PendingPull {
     private final boolean cameToLeader;
     /// What it asks for cannot be had from this replica.
     boolean elsewhere;
+
+    /// Its offset was checked after a forced recovery.
+    boolean isBelieved;
 
     /// Conditions under which a pull was admitted, with the messages that its consumer wants.
     record Rules(PullAdmission.Admitted admitted, PullAdmission.Known known) {
@@ -70,6 +74,10 @@ final class PendingPull {
         this.access = access;
         this.deadlineNanos = deadlineNanos;
         scanFrom = pull.queueOffset();
+    }
+
+    StaleOffsets.Reader reader() {
+        return new StaleOffsets.Reader(exchange.connection().remote(), pull.group(), queue);
     }
 
     /// Whether its search may take another step: a filter looks at few messages in one.

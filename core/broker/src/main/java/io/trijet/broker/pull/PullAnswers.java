@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pull;
 
+import io.trijet.broker.group.StaleOffsets;
 import io.trijet.environment.Clock;
 import io.trijet.environment.Meter;
 import io.trijet.protocol.Fields;
@@ -41,6 +42,7 @@ final class PullAnswers {
     private final PullableQueues queues;
     private final FilteredMessages filtered;
     private final ReplicaAdvice advice;
+    private final StaleOffsets stale;
     private final int maxMessages;
     private final int maxBytes;
     private final int maxScanned;
@@ -50,7 +52,14 @@ final class PullAnswers {
     /// Why the last message could not be read, if it is in the archive.
     private @Nullable ArchivedRecordException archived;
 
-    PullAnswers(ShardContext context, Log log, TrafficCounters traffic, ReplicaAdvice advice, PullableQueues queues) {
+    PullAnswers(
+            ShardContext context,
+            Log log,
+            TrafficCounters traffic,
+            ReplicaAdvice advice,
+            PullableQueues queues,
+            StaleOffsets stale) {
+        this.stale = stale;
         this.queues = queues;
         this.log = log;
         this.traffic = traffic;
@@ -180,6 +189,7 @@ final class PullAnswers {
 
     private Response response(
             PendingPull pulling, int code, @Nullable String remark, long nextOffset, long suggestedId) {
+        if (pulling.isBelieved) stale.gave(pulling.reader(), nextOffset);
         var fields = Fields.builder()
                 .add("suggestWhichBrokerId", suggestedId)
                 .add("nextBeginOffset", nextOffset)

@@ -5,6 +5,7 @@ import io.trijet.broker.feature.Feature;
 import io.trijet.broker.filter.SqlFilter;
 import io.trijet.broker.group.ConsumerOffsets;
 import io.trijet.broker.group.RegistrationBarrier;
+import io.trijet.broker.group.StaleOffsets;
 import io.trijet.broker.group.SubscriptionGroups;
 import io.trijet.broker.pull.WaitingPulls.Waiting;
 import io.trijet.broker.view.SummedGauges;
@@ -73,6 +74,7 @@ public final class PullHandler implements Feature {
             SharedMemberships memberships,
             SubscriptionGroups groups,
             ConsumerOffsets offsets,
+            StaleOffsets stale,
             RegistrationBarrier peers,
             BiConsumer<String, QueueKey> whenAllPulled) {}
 
@@ -84,6 +86,7 @@ public final class PullHandler implements Feature {
     private final SharedMemberships memberships;
     private final RegistrationBarrier peers;
     private final ConsumerOffsets offsets;
+    private final StaleOffsets stale;
     private final BiConsumer<String, QueueKey> whenAllPulled;
     private final BrokerTopics topics;
     private final PullableQueues queues;
@@ -110,6 +113,7 @@ public final class PullHandler implements Feature {
         memberships = consumers.memberships;
         groups = consumers.groups;
         offsets = consumers.offsets;
+        stale = consumers.stale;
         whenAllPulled = consumers.whenAllPulled;
         peers = consumers.peers;
         limits = context.config().limits();
@@ -122,7 +126,7 @@ public final class PullHandler implements Feature {
         replication = messages.replication;
         queues = new PullableQueues(messages.queues, messages.writer, replication, this::wake);
         answers = new PullAnswers(
-                context, messages.log, messages.traffic, new ReplicaAdvice(context, replication), queues);
+                context, messages.log, messages.traffic, new ReplicaAdvice(context, replication), queues, stale);
         waiting = new WaitingPulls<>(new WaitingPulls.Limits(
                 limits.count(Limit.MAX_WAITING_PULLS),
                 limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION),
@@ -207,6 +211,8 @@ public final class PullHandler implements Feature {
     private void commit(PendingPull pulling) {
         var pull = pulling.pull;
         boolean commits = PullSysFlag.has(pull.sysFlag(), PullSysFlag.COMMIT_OFFSET) && pull.commitOffset() >= 0;
+        if (commits && stale.areSought(pull.group()))
+            commits = stale.correction(pulling.reader(), pull.commitOffset()).isEmpty();
         if (commits && groups.exists(pull.group())) offsets.commit(pull.group(), pulling.queue, pull.commitOffset());
     }
 
@@ -229,7 +235,7 @@ public final class PullHandler implements Feature {
             answers.moved(pulling, reset.getAsLong());
             return;
         }
-        switch (OffsetRule.judge(pulling.scanFrom, queues.range(pulling.queue), queues.isLeading())) {
+        switch (verdict(pulling)) {
             case OffsetRule.Verdict.Here() -> read(pulling, first);
             case OffsetRule.Verdict.Later() -> await(pulling);
             case OffsetRule.Verdict.Moved(long offset) ->
@@ -237,6 +243,16 @@ public final class PullHandler implements Feature {
                         () -> pulling.exchange.guard(() -> answers.moved(pulling, offset)), () -> detour(pulling));
             case OffsetRule.Verdict.AtLeader() -> detour(pulling);
         }
+    }
+
+    private OffsetRule.Verdict verdict(PendingPull pulling) {
+        if (stale.areSought(pulling.pull.group())) {
+            if (!queues.isLeading()) return new OffsetRule.Verdict.AtLeader();
+            var instead = stale.correction(pulling.reader(), pulling.pull.queueOffset());
+            if (instead.isPresent()) return new OffsetRule.Verdict.Moved(instead.getAsLong());
+            pulling.isBelieved = true;
+        }
+        return OffsetRule.judge(pulling.scanFrom, queues.range(pulling.queue), queues.isLeading());
     }
 
     private void read(PendingPull pulling, boolean first) {

@@ -10,6 +10,7 @@ import io.trijet.protocol.Command.By;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.name.Names;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.shard.BrokerMetric;
@@ -120,11 +121,18 @@ public final class RequestProcessor {
     }
 
     private void route(ArrivedRequest request) {
-        boolean isForLeader = request.command().needsLeader() || !keepsMessages();
+        boolean isForLeader = request.command().needsLeader() || !keepsMessages() || isChecked(request);
         boolean isAccepted = !isLeaving || OneWayRequests.isUnattended(request);
         if (isForLeader && isAccepted && !leadsAndServes()) serveElsewhere(adopted(request));
         else if (isServing.getAsBoolean() && keepsMessages()) serveHere(request);
         else turnAway(request);
+    }
+
+    /// See `StaleOffsets`.
+    private boolean isChecked(ArrivedRequest request) {
+        return request.content() instanceof Request.Pull pull
+                && leadership.checksConsumers()
+                && !pull.group().equals(Names.TOOLS_GROUP);
     }
 
     private ArrivedRequest adopted(ArrivedRequest request) {

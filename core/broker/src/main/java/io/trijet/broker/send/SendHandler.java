@@ -134,7 +134,7 @@ public final class SendHandler implements Feature {
     private @Nullable String refusal() {
         if (!parts.leadership.isHere()) return parts.leadership.refusal();
         var full = parts.housekeeping.refusal(0);
-        return full != null || !parts.site.needsTwoZones()
+        return full != null || !parts.site.needsTwoZones() || parts.leadership.waivesZones()
                 ? full
                 : parts.site.refusal(context::isKeptBy).orElse(null);
     }

@@ -77,6 +77,14 @@ public final class VoterAdmission {
                 membership.self());
     }
 
+    /// A generation begins: no directory counts but that of this member, if it is the founder. Durable on return.
+    public void beginAnew(boolean isFounder) throws IOException {
+        int own = membership.numberOf(membership.self());
+        voters = isFounder ? Voters.UNKNOWN.with(own, parts.channel().identity().directoryId(), 0) : Voters.UNKNOWN;
+        parts.store().saveVoters(voters);
+        forget();
+    }
+
     /// As leader of `term`, whose opening is committed: admits one member that lacks nothing it may have confirmed,
     /// if there is one. True if a record was appended.
     public boolean propose(LeaderRole leading, long term) throws IOException {

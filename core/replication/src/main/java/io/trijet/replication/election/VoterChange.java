@@ -38,6 +38,28 @@ public final class VoterChange {
         return isWorthIt && areReady(leading, now, target) ? target : now.voters();
     }
 
+    /// The same after a forced recovery, until all vote that are to: each joins as soon as it is in sync, because the
+    /// few voters have the only copies.
+    public MemberSet regrown(LeaderRole leading, VotingConfiguration now) {
+        if (now.isJoint()) return now.next();
+        var target = toVote();
+        if (!target.isEmpty() && areReady(leading, now, target)) return target;
+        var more = now.voters()
+                .with(target.only(
+                        number -> isReady(leading, membership.member(number).orElseThrow())));
+        return more.size() <= VotingConfiguration.MAX_VOTERS ? more : now.voters();
+    }
+
+    /// True if all vote that are to.
+    public boolean isComplete(VotingConfiguration now) {
+        var target = toVote();
+        return !now.isJoint() && !target.isEmpty() && target.countIn(now.voters()) == target.size();
+    }
+
+    private MemberSet toVote() {
+        return numbers(wanted.wanted().isEmpty() ? Set.copyOf(membership.members()) : wanted.wanted());
+    }
+
     /// None if this node has not heard of one of them yet.
     private MemberSet numbers(Set<NodeId> nodes) {
         int[] numbers = nodes.stream().mapToInt(membership::numberOf).toArray();

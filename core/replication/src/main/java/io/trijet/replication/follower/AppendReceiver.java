@@ -108,6 +108,7 @@ public final class AppendReceiver {
         if (position < log.end() && !cut(align)) return;
         isAligned = true;
         reported = 0;
+        parts.local().agrees();
         learn(align.lossy());
         answer(Outcome.DONE);
         learnSafeEnd(align.safeEnd());
@@ -315,12 +316,18 @@ public final class AppendReceiver {
                     return;
                 }
                 if (!mayDiscard(whole.at().position(), piece.lossy())) return;
+                if (!keepsUnshared(whole.at())) return;
                 parts.local().state().adopt(whole);
+                parts.local().agrees();
                 isAligned = true;
                 reported = 0;
                 answer(Outcome.DONE);
             }
         }
+    }
+
+    private boolean keepsUnshared(LogPoint goesOnAt) throws IOException {
+        return parts.local().log().lastPoint().equals(goesOnAt) || parts.local().keepUnshared();
     }
 
     /// A late order means nothing: the leader may have begun to send the log again.

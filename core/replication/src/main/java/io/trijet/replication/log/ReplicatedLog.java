@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
 
+import io.trijet.consensus.Generation;
+import io.trijet.consensus.TermHistory;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
@@ -24,6 +26,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +65,10 @@ public final class ReplicatedLog {
     private final boolean isAlone;
     private String trouble = "";
     private long safeEnd;
+
+    /// Present while this log may have records that its generation lacks: up to here it has none.
+    private OptionalLong sharedEnd = OptionalLong.empty();
+
     private long cutBytes;
     private long cutMessages;
     private long markedNanos;
@@ -141,6 +148,47 @@ public final class ReplicatedLog {
 
     public long safeEnd() {
         return safeEnd;
+    }
+
+    /// The safe end as far as others may rely on it.
+    public long vouchedEnd() {
+        return isSuperseded() ? 0 : safeEnd;
+    }
+
+    /// True from a forced recovery by another member until this log is known to be a prefix of a leader's.
+    public boolean isSuperseded() {
+        return sharedEnd.isPresent();
+    }
+
+    /// This member belongs to a generation that another member has founded.
+    public void follow(Generation generation) {
+        long lastTerm = log.lastPoint().term();
+        if (lastTerm >= generation.firstTerm() || log.end() == 0) return;
+        var terms = log.terms().stream()
+                .map(start -> new TermHistory.Term(start.term(), start.position()))
+                .toList();
+        sharedEnd = OptionalLong.of(
+                generation.sharedWith(new TermHistory(log.startPosition(), log.end(), terms), lastTerm, safeEnd));
+        hasCaughtUp = false;
+    }
+
+    /// All of this log belongs to its generation.
+    public void agrees() {
+        sharedEnd = OptionalLong.empty();
+    }
+
+    /// The whole log is about to be discarded: first keeps in `diverged/` what its generation may lack. False if the
+    /// disk has no room for that.
+    public boolean keepUnshared() throws IOException {
+        long from = Math.max(sharedEnd.orElse(Long.MAX_VALUE), log.startPosition());
+        if (from >= log.end()) return true;
+        if (!log.hasSpare(log.end() - from)) {
+            meter.add(ReplicationMetric.CUTS_PUT_OFF, 1);
+            return false;
+        }
+        cutQuietly(from);
+        state.emptyState();
+        return true;
     }
 
     public String trouble() {

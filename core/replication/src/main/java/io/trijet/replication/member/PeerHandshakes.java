@@ -85,8 +85,16 @@ public final class PeerHandshakes {
     public Optional<LogPoint> furthestStart() {
         return heard.values().stream()
                 .filter(hello -> hello.identity().mode() == ReplicationMode.RAFT)
+                // A log that a forced recovery has superseded may begin in records that no longer count.
+                .filter(hello ->
+                        hello.state().last().term() >= store.remembered().lossy())
                 .map(hello -> hello.state().start())
                 .max(Comparator.comparingLong(LogPoint::position));
+    }
+
+    /// What was said in an earlier generation means nothing in this one.
+    public void forget() {
+        heard.clear();
     }
 
     /// Asks a member how it stands. The answer carries the nonce that is returned.
@@ -111,7 +119,7 @@ public final class PeerHandshakes {
                 remembered.lossy(),
                 log.pointAt(log.startPosition()),
                 log.lastPoint(),
-                local.safeEnd(),
+                local.vouchedEnd(),
                 MemberCodec.latest(log.terms()),
                 self.voters());
         return new Hello(remembered.term(), nonce, isAnswer, channel.identity(), state);

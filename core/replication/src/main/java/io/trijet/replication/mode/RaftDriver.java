@@ -109,6 +109,12 @@ final class RaftDriver {
         return core.role() instanceof RaftRole.Leader;
     }
 
+    /// See `Consensus.workingLeader`, as of now.
+    OptionalInt workingLeader() throws IOException {
+        step(new Event.Persisted(local.progress()));
+        return core.workingLeader();
+    }
+
     /// Whether no leadership ended soon lately, nor was anybody silent for long.
     boolean isCalm() {
         return core.isCalm(clock.nanos());
@@ -150,7 +156,7 @@ final class RaftDriver {
         local.log().write();
         step(new Event.LogEndsAt(lastRecord()));
         step(new Event.Persisted(local.progress()));
-        step(new Event.CommittedTo(local.safeEnd()));
+        step(new Event.CommittedTo(local.vouchedEnd()));
         step(event);
     }
 

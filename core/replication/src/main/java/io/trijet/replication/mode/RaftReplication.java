@@ -9,6 +9,9 @@ import io.trijet.environment.UntrustedStateError;
 import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.PromoteOutcome;
+import io.trijet.replication.RecoveryOutcome;
+import io.trijet.replication.RecoveryStatus;
+import io.trijet.replication.RecoveryWish;
 import io.trijet.replication.ReplicationMetric;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
@@ -44,6 +47,7 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -68,6 +72,7 @@ final class RaftReplication extends ReplicatedMember {
     private final WantedVoters wanted;
     private final Sites sites;
     private final RaftDriver raft;
+    private final ForcedRecovery recovery;
     private final PendingTransfers transfers;
     private final LeadHandover handover;
     private long copiedConfigurations;
@@ -87,6 +92,7 @@ final class RaftReplication extends ReplicatedMember {
         transfers = new PendingTransfers(local, limits.consensus().maxElectionNanos() * 2);
         raft = new RaftDriver(
                 this, admission, configurations, transfers, given.environment().randomness());
+        recovery = new ForcedRecovery(this, raft, admission, configurations, given);
         handover = new LeadHandover(
                 this,
                 raft,
@@ -109,8 +115,10 @@ final class RaftReplication extends ReplicatedMember {
     /// A member that may have forgotten, is not whole, does not keep up or is on its way out neither votes nor
     /// leads.
     private void judgeEligibility() throws IOException {
-        raft.zones(sites.acknowledgingZones());
-        boolean mayVote = confirms() && keepsUp() && !isDraining();
+        var status = recovery.status();
+        raft.zones(status.waivesZones() ? List.of() : sites.acknowledgingZones());
+        boolean mayVote =
+                confirms() && keepsUp() && !isDraining() && status.conflict().isEmpty();
         raft.eligible(mayVote && (raft.isLeader() || store.canSave()));
     }
 
@@ -138,17 +146,23 @@ final class RaftReplication extends ReplicatedMember {
 
     @Override
     public void giveUpCopy() throws IOException {
-        if (log.end() == 0 || isDraining()) return;
+        if (log.end() == 0 || isDraining() || !local.keepUnshared()) return;
         logger.info("broker={} gives up its copy of {} bytes node={}", shard, log.end(), membership.self());
         meter.add(ReplicationMetric.COPIES_GIVEN_UP, 1);
         rollback.beginAnew();
+        olderCopy();
         local.state().giveUp(new LogIdentity(membership.clusterId(), shard).origin());
+        local.agrees();
     }
 
     /// Nothing is logged that a member of an earlier version does not know.
     private boolean changeVoters(LeaderRole leading) throws IOException {
-        return level.current() >= FeatureLevel.VOTERS
-                && raft.changeVoters(voterChange.target(leading, configurations.voting()));
+        if (level.current() < FeatureLevel.VOTERS) return false;
+        var now = configurations.voting();
+        boolean isChanged = raft.changeVoters(
+                recovery().isRestored() ? voterChange.target(leading, now) : voterChange.regrown(leading, now));
+        if (isChanged) judgeEligibility();
+        return isChanged;
     }
 
     // ---- What the others say
@@ -190,6 +204,18 @@ final class RaftReplication extends ReplicatedMember {
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
         outcome.accept(new PromoteOutcome.Refused(
                 "mode raft elects its leader by itself: use 'trijet leader transfer' to choose another one"));
+    }
+
+    @Override
+    public void recover(RecoveryWish wish, Consumer<RecoveryOutcome> outcome) {
+        assert lane.isCurrent() : "recover outside of the lane";
+        if (isEnded() || isDraining()) outcome.accept(RecoveryOutcome.refused("the node is stopping", 0));
+        else attempt(() -> recovery.recover(wish, outcome));
+    }
+
+    @Override
+    public RecoveryStatus recovery() {
+        return recovery.status();
     }
 
     @Override
@@ -248,6 +274,7 @@ final class RaftReplication extends ReplicatedMember {
 
     @Override
     void onStart() throws IOException {
+        recovery.start();
         judgeEligibility();
         leadershipChanged();
     }
@@ -270,6 +297,10 @@ final class RaftReplication extends ReplicatedMember {
 
     @Override
     void onTick(long nowNanos) throws IOException {
+        recovery.tick(
+                nowNanos,
+                () -> voterChange.isComplete(
+                        configurations.committed(local.vouchedEnd()).voting()));
         judgeEligibility();
         if (role() instanceof LeaderRole leading) tendToShard(leading, nowNanos);
         transfers.tick(nowNanos, raft.isLeader());
@@ -277,6 +308,7 @@ final class RaftReplication extends ReplicatedMember {
 
     @Override
     void onHello(NodeId from, Hello hello) throws IOException {
+        recovery.exchange().agrees(from);
         if (isUnheard(hello)) return;
         admission.learn(hello.state().voters());
         int number = raft.number(from);
@@ -292,7 +324,7 @@ final class RaftReplication extends ReplicatedMember {
     }
 
     private void tellVoters(NodeId to) {
-        var committed = configurations.committed(local.safeEnd());
+        var committed = configurations.committed(local.vouchedEnd());
         if (committed.isKnown() && parts.channel().versionOf(to) >= MemberCodec.WITH_CONFIGURATIONS)
             send(to, new ConfigurationReport(raft.term(), committed));
     }
@@ -339,6 +371,29 @@ final class RaftReplication extends ReplicatedMember {
             case ToLeader _ -> ordinary(from, message);
             case Hello _, Takeover _, Upkeep _ -> meter.add(ReplicationMetric.MALFORMED, 1);
         }
+    }
+
+    @Override
+    void onRecovery(NodeId from, MemberMessage.Recovery message) throws IOException {
+        recovery.received(from, message);
+        judgeEligibility();
+    }
+
+    @Override
+    public void estranged(NodeId from) {
+        if (!isEnded()) recovery.exchange().differs(from);
+    }
+
+    @Override
+    public void connected(NodeId member) {
+        estranged(member);
+        super.connected(member);
+    }
+
+    @Override
+    String trouble() {
+        var conflict = recovery.exchange().conflict();
+        return conflict.isEmpty() ? super.trouble() : conflict;
     }
 
     @Override

@@ -88,7 +88,7 @@ abstract class ReplicatedMember
     private long links;
     private boolean isClosed;
 
-    private interface Work {
+    interface Work {
         void run() throws IOException;
     }
 
@@ -133,6 +133,9 @@ abstract class ReplicatedMember
 
     /// Another member says who votes.
     void onVotersTold(LoggedConfiguration told) throws IOException {}
+
+    /// A message about forced recovery.
+    void onRecovery(NodeId from, MemberMessage.Recovery message) throws IOException {}
 
     /// The connection to this member broke.
     void onLost(NodeId member) throws IOException {}
@@ -194,7 +197,7 @@ abstract class ReplicatedMember
         if (!isEnded()) drain.ifPresent(leaving -> leaving.check(now));
     }
 
-    private void attempt(Work work) {
+    void attempt(Work work) {
         if (isEnded()) return;
         try {
             work.run();
@@ -227,6 +230,9 @@ abstract class ReplicatedMember
                 }
                 case DirectoryReport report -> rollback.received(from, report);
                 case ConfigurationReport report -> onVotersTold(report.configuration());
+                case MemberMessage.Recovery recovery -> onRecovery(from, recovery);
+                case FetchRange _, FetchKept _
+                when local.isSuperseded() -> meter.add(ReplicationMetric.OTHER_GENERATION, 1);
                 case FetchRange ask -> repair.asked(from, ask);
                 case Range range -> repair.received(from, range);
                 case FetchKept ask -> kept.asked(from, ask, isSourceOf(from));
@@ -428,7 +434,7 @@ abstract class ReplicatedMember
     }
 
     ReplicationView view(String roleName) {
-        return new ReplicationViewBuilder(shard, mode, membership, local, detector, clock, this)
+        return new ReplicationViewBuilder(shard, mode, membership, local, detector, clock, this, recovery())
                 .view(role(), leadership(), roleName, handshakes.heard(), trouble(), votingMembers());
     }
 

@@ -6,6 +6,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.Membership;
+import io.trijet.replication.RecoveryStatus;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.ReplicaView;
@@ -29,7 +30,8 @@ record ReplicationViewBuilder(
         ReplicatedLog local,
         FailureDetector detector,
         Clock clock,
-        ReplicaContext context) {
+        ReplicaContext context,
+        RecoveryStatus recovery) {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// `roleName` is what people call this member's part, `trouble` why it does not count or acknowledges
@@ -64,6 +66,7 @@ record ReplicationViewBuilder(
                 local.cutBytes(),
                 local.cutMessages(),
                 voters,
+                recovery,
                 local.changes(),
                 replicas);
     }

@@ -202,6 +202,7 @@ final class StandaloneReplication implements Replication {
                 0,
                 0,
                 new ReplicationView.VotersView(Set.of(self), Set.of()),
+                recovery(),
                 local.changes(),
                 List.of(row));
     }

@@ -120,7 +120,7 @@ public final class RollbackDetector {
 
     private DirectoryState ownState() {
         // A follower may know more to be safe than it has on its own disk.
-        long position = Math.min(parts.local().safeEnd(), parts.local().log().persistedEnd());
+        long position = Math.min(parts.local().vouchedEnd(), parts.local().log().persistedEnd());
         return new DirectoryState(
                 runs.directoryId(),
                 runs.run(),
@@ -163,7 +163,11 @@ public final class RollbackDetector {
         parts.store().save(parts.store().remembered().unconfirmed());
         runs.beginAnew(Long.toHexString(randomness.nextLong()), randomness);
         parts.channel().runsOn(runs.directoryId());
-        found.olderCopy();
+    }
+
+    /// What the member last told of its directory, also before this process began.
+    public Optional<DirectoryState> lastKnown(NodeId member) {
+        return known.of(member);
     }
 
     private boolean isKnown(DirectoryState remembered) {

@@ -98,7 +98,7 @@ public final class NodeSite implements Sites {
         return member.equals(sources.self) ? settings().zone() : reports.zoneOf(member);
     }
 
-    /// Empty if it is not known.
+    @Override
     public String zoneOf(NodeId member) {
         var configured = configuredZoneOf(member);
         return configured.isEmpty() ? sources.racks.apply(member) : configured;

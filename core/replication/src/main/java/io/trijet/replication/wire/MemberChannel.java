@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.wire;
 
+import io.trijet.consensus.Generation;
 import io.trijet.environment.Environment;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
 /// fitting handshake.
 ///
 /// Owned by the shard's lane. Sender, cluster and shard are checked on every message, the full identity on each
-/// hello.
+/// hello. The generation is part of the fingerprint, so nothing but its `GenerationReport` comes from a member of
+/// another one.
 public final class MemberChannel {
     private static final Logger log = LoggerFactory.getLogger(MemberChannel.class);
 
@@ -38,6 +40,7 @@ public final class MemberChannel {
     private final Network network;
     private final Meter meter;
     private final int fingerprint;
+    private int generationMark;
     private final int number;
     private final BigEndianWriter head = new BigEndianWriter(MemberCodec.MAX_HEAD_BYTES);
     private final Map<NodeId, String> directoryIds = new TreeMap<>();
@@ -53,6 +56,9 @@ public final class MemberChannel {
         void ungreeted(NodeId from);
 
         void connected(NodeId member);
+
+        /// A message came from a member of another generation, as far as can be told.
+        default void estranged(NodeId from) {}
 
         /// The connection to this member broke. The failure detector hears this too, and judges.
         void lost(NodeId member);
@@ -111,9 +117,16 @@ public final class MemberChannel {
         directoryId = newDirectoryId;
     }
 
+    /// This member speaks to those of this generation from now on, each of which has to say hello again.
+    public void belongsTo(Generation generation) {
+        generationMark = generation.isFirst() ? 0 : Long.hashCode(generation.id()) | 1;
+        directoryIds.clear();
+    }
+
     /// Sends one message, which may be lost.
     public void send(NodeId to, MemberMessage message) {
-        var encoded = MemberCodec.encode(head, number, fingerprint, message);
+        int mark = message instanceof MemberMessage.GenerationReport ? 0 : generationMark;
+        var encoded = MemberCodec.encode(head, number, fingerprint ^ mark, message);
         network.send(to, shard, encoded, MemberCodec.body(message));
     }
 
@@ -138,16 +151,22 @@ public final class MemberChannel {
             try {
                 var reader = new BigEndianReader(bytes);
                 var header = MemberCodec.header(reader);
-                if (fits(from, sender, header)) dispatch(from, MemberCodec.decode(header, reader));
+                if (isOfOtherGeneration(header)) estranged(from);
+                else if (fits(from, sender, header)) dispatch(from, MemberCodec.decode(header, reader));
             } catch (MalformedMemberMessageException e) {
                 refuse(from, ReplicationMetric.MALFORMED, "malformed message: " + e.getMessage());
             }
         }
 
+        private void estranged(NodeId from) {
+            meter.add(ReplicationMetric.OTHER_GENERATION, 1);
+            receiver.estranged(from);
+        }
+
         private void dispatch(NodeId from, MemberMessage message) {
             if (message instanceof Hello hello) {
                 if (admit(from, hello.identity())) receiver.received(from, hello);
-            } else if (directoryIds.containsKey(from)) {
+            } else if (directoryIds.containsKey(from) || message instanceof MemberMessage.GenerationReport) {
                 receiver.received(from, message);
             } else {
                 meter.add(ReplicationMetric.UNGREETED, 1);
@@ -168,13 +187,22 @@ public final class MemberChannel {
         }
     }
 
+    /// A member of the first generation cannot tell a newer one from another cluster, and is told by its members.
+    private boolean isOfOtherGeneration(MemberCodec.Header header) {
+        return generationMark != 0 && header.fingerprint() != fingerprintOf(header);
+    }
+
+    private int fingerprintOf(MemberCodec.Header header) {
+        return header.kind() == RecoveryCodec.GENERATION ? fingerprint : fingerprint ^ generationMark;
+    }
+
     private boolean fits(NodeId from, int sender, MemberCodec.Header header) {
         if (header.version() != MemberCodec.VERSION) {
             refuse(from, ReplicationMetric.UNKNOWN_PROTOCOL, "protocol version " + header.version());
             return false;
         }
-        if (header.fingerprint() != fingerprint) {
-            refuse(from, ReplicationMetric.FOREIGN_CLUSTER, "another cluster or group");
+        if (header.fingerprint() != fingerprintOf(header)) {
+            refuse(from, ReplicationMetric.FOREIGN_CLUSTER, "another cluster, broker name or generation");
             return false;
         }
         if (header.sender() != sender) {

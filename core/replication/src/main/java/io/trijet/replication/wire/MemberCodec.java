@@ -42,8 +42,8 @@ import java.util.Optional;
 ///  0         1      2        4             8      16     24
 ///  ├ version ┼ kind ┼ sender ┼ fingerprint ┼ term ┼ link ┼ fields of the kind …
 /// ```
-/// `sender` is a node number, `fingerprint` that of cluster and shard. A point is term 8, position 8, chain 4;
-/// a name is its length 2 and UTF-8. Fields of each kind, in order:
+/// `sender` is a node number, `fingerprint` that of cluster, shard and generation. A point is term 8, position 8, chain
+/// 4; a name is its length 2 and UTF-8. Fields of each kind, in order:
 ///
 /// ```
 ///  1 hello      answer 1, min version 1, max version 1, mode 1, flush 1,
@@ -75,6 +75,7 @@ import java.util.Optional;
 /// 28 kept file     file 8, total 8, offset 8, size 4, bytes …
 /// 29 kept whole    end 8
 /// 30 kept unknown  -
+/// 31 to 33         see `RecoveryCodec`
 /// ```
 /// Kinds 1 to 23 are version 1, which every member speaks. The others are sent to those only who say hello with a
 /// version that knows them: 2, and 3 from `voters` on. The last three fields of `append` are the challenge's push,
@@ -160,6 +161,7 @@ public final class MemberCodec {
             case ConfigurationReport report -> report.configuration().write(to);
             case FetchKept(long _, long _, var ask) -> encode(to, ask);
             case Kept kept -> encode(to, kept.answer());
+            case MemberMessage.Recovery recovery -> RecoveryCodec.encode(to, recovery);
         }
         return to.written();
     }
@@ -181,6 +183,7 @@ public final class MemberCodec {
                     SnapshotReceived _,
                     GiveUp _ -> NOTHING;
             case FetchRange _, FetchKept _, Unsound _, Election _, DirectoryReport _, ConfigurationReport _ -> NOTHING;
+            case MemberMessage.Recovery _ -> NOTHING;
         };
     }
 
@@ -276,6 +279,8 @@ public final class MemberCodec {
             case PRE_VOTE -> new Election(new RaftMessage.PreVote(term, from.getFlag("granted")));
             case ASK_VOTE -> new Election(new RaftMessage.AskVote(term, logEnd(from), from.getFlag("transfer")));
             case VOTE -> new Election(new RaftMessage.Vote(term, from.getFlag("granted")));
+            case RecoveryCodec.GENERATION, RecoveryCodec.ASK_STANDING, RecoveryCodec.STANDING ->
+                RecoveryCodec.decode(header, from);
             case TAKE_OVER -> new Election(new RaftMessage.TakeOver(term));
             default -> throw new MalformedMemberMessageException("unknown kind " + header.kind());
         };
@@ -475,6 +480,7 @@ public final class MemberCodec {
                     case KeptAnswer.Unknown _ -> KEPT_UNKNOWN;
                 };
             case Election(var about) -> kindOf(about);
+            case MemberMessage.Recovery recovery -> RecoveryCodec.kindOf(recovery);
         };
     }
 

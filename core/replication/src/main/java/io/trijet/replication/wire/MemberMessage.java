@@ -2,6 +2,7 @@
 package io.trijet.replication.wire;
 
 import io.trijet.consensus.RaftMessage;
+import io.trijet.consensus.RecoveryRule;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.LogPoint;
@@ -37,6 +38,18 @@ public sealed interface MemberMessage {
     /// Messages between any two members, in any role and term: damaged ranges, older copies of data directories,
     /// and who votes.
     sealed interface Upkeep extends MemberMessage {}
+
+    /// Messages about forced recovery (`raft`). Only from feature level 4 on.
+    sealed interface Recovery extends Upkeep {}
+
+    /// The sender's generation. The only message that members of different generations take from each other.
+    record GenerationReport(long term, GenerationState state) implements Recovery {}
+
+    /// "An operator asks for a forced recovery: how do you stand?" The link is the asker's number for the question.
+    record AskStanding(long term, long link) implements Recovery {}
+
+    /// The answer to `AskStanding`.
+    record Standing(long term, long link, RecoveryRule.Survivor survivor) implements Recovery {}
 
     /// Handshake: the sender's identity and the state of its log. A question carries a nonce as its link,
     /// which the answer repeats.

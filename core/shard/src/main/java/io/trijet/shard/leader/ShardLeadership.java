@@ -45,6 +45,16 @@ public final class ShardLeadership {
         return !terms.isEmpty() && indexedEnd.getAsLong() > terms.getLast().position();
     }
 
+    /// True for a while after a forced recovery that may have lost messages: only the leader serves pulls.
+    public boolean checksConsumers() {
+        return replication.recovery().checkedFrom().isPresent();
+    }
+
+    /// True after a forced recovery until a second zone votes again: `ack-zones = 2` does not hold for this shard.
+    public boolean waivesZones() {
+        return replication.recovery().waivesZones();
+    }
+
     /// Who leads as far as this member knows.
     public Optional<NodeId> leader() {
         return switch (replication.leadership()) {

@@ -163,6 +163,7 @@ public final class ControlApi implements AutoCloseable {
         get(routing, "/v1/log/unserved", this::unserved);
         new BalancerRoutes(queries, facts).routes(routing);
         new ControlChanges(queries, access, firstShard()).routes(routing);
+        new RecoveryRoute(queries, access).routes(routing);
         var voters = new VoterRoutes(queries, access, () -> facts.get().config());
         voters.routes(routing);
         new BrokerNameRoutes(queries, access, voters::listed).routes(routing);

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -140,6 +141,18 @@ public final class NodeQueries implements HttpAccess.Users {
 
     PromoteOutcome promote(String shard, boolean acceptDataLoss) {
         return required(LONG, answer -> known().promote(shard, acceptDataLoss, answer));
+    }
+
+    /// Asks all these shards at once. The answers are in their order.
+    <T> List<T> ofEach(List<String> shards, BiConsumer<String, Consumer<T>> question) {
+        var answers = new ConcurrentHashMap<String, T>();
+        NodeQueries.<Boolean>required(
+                LONG,
+                whenDone -> shards.forEach(shard -> question.accept(shard, answer -> {
+                    answers.put(shard, answer);
+                    if (answers.size() == shards.size()) whenDone.accept(true);
+                })));
+        return shards.stream().map(answers::get).toList();
     }
 
     TransferOutcome transfer(String shard, NodeId to) {

@@ -59,6 +59,7 @@ final class Readiness {
     }
 
     private static String remedy(ReplicationView shard) {
+        if (!shard.recovery().conflict().isEmpty()) return shard.recovery().conflict();
         if (shard.mode() != ReplicationMode.RAFT)
             return "start the node that led it last. Only if that is lost, make another its leader with 'trijet promote"
                     + " NODE'";
@@ -76,7 +77,8 @@ final class Readiness {
             return "this node hears all others, and they elect one as soon as a majority answers in time: if this lasts,"
                     + " the machines or their disks are overloaded";
         return "a majority of its voters elects one as soon as they hear each other. Not heard here: " + silent
-                + ". Start them if they do not run; if they do, the machines or the network between them are overloaded";
+                + ". Start them if they do not run; if they do, the machines or the network between them are overloaded."
+                + " If a majority is lost for good, see 'trijet recover --help'";
     }
 
     /// The other nodes that are not known to be alive, and since when.

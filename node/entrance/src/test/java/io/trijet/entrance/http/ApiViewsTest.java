@@ -17,6 +17,7 @@ import io.trijet.protocol.body.TopicConfig;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.MemberHealth;
+import io.trijet.replication.RecoveryStatus;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.ReplicaView;
@@ -117,6 +118,7 @@ class ApiViewsTest {
                 0,
                 0,
                 new ReplicationView.VotersView(Set.of(SELF), Set.of()),
+                RecoveryStatus.NEVER,
                 List.of(),
                 replicas);
         return new ShardView("a", replication, 0, state, ranges, List.of(), 0, List.of(), () -> averages);

@@ -10,6 +10,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.MemberHealth;
+import io.trijet.replication.RecoveryStatus;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.ReplicaView;
@@ -62,6 +63,7 @@ class ReadinessTest {
                 0,
                 0,
                 new ReplicationView.VotersView(voters, Set.of()),
+                RecoveryStatus.NEVER,
                 List.of(),
                 List.of(row, other));
         var group = new ShardView(

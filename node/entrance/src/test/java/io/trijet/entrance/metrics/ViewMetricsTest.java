@@ -13,6 +13,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.Acknowledgement;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.MemberHealth;
+import io.trijet.replication.RecoveryStatus;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import io.trijet.replication.ReplicationView.ReplicaView;
@@ -62,6 +63,7 @@ class ViewMetricsTest {
                 0,
                 0,
                 new ReplicationView.VotersView(Set.of(SELF, LEADER), Set.of()),
+                RecoveryStatus.NEVER,
                 List.of(),
                 replicas);
         return new ShardView(name, replication, 0, state, new TreeMap<>(), List.of(), 0, refusals, Map::of);

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.group;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.Meter;
+import io.trijet.protocol.name.Names;
+import io.trijet.replication.Replication;
+import io.trijet.shard.BrokerMetric;
+import io.trijet.shard.state.StateMachine;
+import io.trijet.storage.index.ConsumeQueues;
+import io.trijet.storage.index.QueueKey;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.OptionalLong;
+
+/// Finds consumers whose queue offsets may count messages that a forced recovery has lost. Owned by the shard's lane.
+///
+/// The queues go on where the surviving log ends, so such a consumer would skip the new messages below its offset.
+/// An offset cannot say which messages it counts. So while `RecoveryStatus.checkedFrom` is present, one is believed
+/// only if it is not above the queue's end at that position, the group's committed offset, or what this node has given
+/// to the same connection. Forgetting the latter makes a consumer repeat messages, never skip one.
+public final class StaleOffsets {
+    static final int MAX_READERS = 100_000;
+
+    /// A consumer of one queue, by the address of its connection.
+    public record Reader(Address client, String group, QueueKey queue) {}
+
+    private final Replication replication;
+    private final ConsumeQueues queues;
+    private final StateMachine machine;
+    private final Meter meter;
+
+    /// The least recently served first.
+    private final LinkedHashMap<Reader, Long> given = new LinkedHashMap<>();
+
+    private long generationId;
+
+    public StaleOffsets(Replication replication, ConsumeQueues queues, StateMachine machine, Meter meter) {
+        this.replication = replication;
+        this.queues = queues;
+        this.machine = machine;
+        this.meter = meter;
+    }
+
+    /// False except for a while after a forced recovery. Tools read where they like.
+    public boolean areSought(String group) {
+        var recovery = replication.recovery();
+        if (recovery.checkedFrom().isEmpty() || recovery.generation().id() != generationId) given.clear();
+        generationId = recovery.generation().id();
+        return recovery.checkedFrom().isPresent() && !group.equals(Names.TOOLS_GROUP);
+    }
+
+    /// Where the reader has to go on instead of `queueOffset`; empty if that is believed.
+    public OptionalLong correction(Reader reader, long queueOffset) {
+        if (!areSought(reader.group)) return OptionalLong.empty();
+        var committed = machine.offset(reader.group, reader.queue);
+        if (queueOffset <= Math.max(committed.orElse(0), given.getOrDefault(reader, 0L))) return OptionalLong.empty();
+        long forked =
+                firstFrom(reader.queue, replication.recovery().checkedFrom().orElseThrow());
+        if (queueOffset <= forked) return OptionalLong.empty();
+        meter.add(BrokerMetric.OFFSETS_DISTRUSTED, 1);
+        // A client that is moved drops what it has pulled and not consumed.
+        return OptionalLong.of(Math.max(committed.orElse(forked), queues.minOffset(reader.queue)));
+    }
+
+    /// The reader, whose offset was believed, has been told to go on at `nextOffset`.
+    public void gave(Reader reader, long nextOffset) {
+        given.putLast(reader, Math.max(nextOffset, given.getOrDefault(reader, 0L)));
+        if (given.size() > MAX_READERS) given.pollFirstEntry();
+    }
+
+    /// The first offset whose record may lie at or above the position.
+    private long firstFrom(QueueKey queue, long position) {
+        long low = queues.minOffset(queue);
+        long high = queues.maxOffset(queue);
+        try {
+            while (low < high) {
+                long middle = (low + high) >>> 1;
+                if (queues.get(queue, middle)
+                        .filter(entry -> entry.record() < position)
+                        .isPresent()) low = middle + 1;
+                else high = middle;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("consume queue " + queue, e);
+        }
+        return low;
+    }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.member;
+
+import io.trijet.broker.feature.ClusterLog;
+import io.trijet.broker.feature.Feature;
+import io.trijet.replication.Leadership;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.append.AppendListener;
+import io.trijet.shard.config.NodeList;
+import io.trijet.shard.state.StateChange;
+
+/// Logs the list of nodes again after a forced recovery of the first shard. Owned by that shard's lane; its leader
+/// decides.
+///
+/// Nodes keep the list with the highest number that they have heard, also if the surviving log lacks it. So each
+/// generation numbers its lists above all that an earlier one can have.
+public final class RecoveredNodeList implements Feature {
+    private static final long LISTS_IN_A_GENERATION = 1_000_000;
+
+    private final ShardContext context;
+    private final ClusterLog log;
+
+    public RecoveredNodeList(ShardContext context, ClusterLog log) {
+        this.context = context;
+        this.log = log;
+    }
+
+    @Override
+    public void leadership(Leadership leadership) {
+        everySecond();
+    }
+
+    @Override
+    public void everySecond() {
+        long first = log.replication().recovery().generation().number() * LISTS_IN_A_GENERATION;
+        if (first == 0 || first > Integer.MAX_VALUE || !log.leadership().isHere()) return;
+        var clusterId = context.config().clusterId();
+        var logged = log.machine().state().nodes(clusterId);
+        var heard = context.config().nodes().list();
+        var newest = heard.number() > logged.number() ? heard : logged;
+        if (logged.number() >= first || newest.isAsFormed()) return;
+        var again = new NodeList((int) first, newest.nodes(), newest.added(), newest.placement());
+        log.machine().propose(new StateChange.NodesListed(clusterId, again), AppendListener.NOBODY);
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication;
+
+import io.trijet.environment.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/// What a forced recovery of a shard would do, or did. `why` says it for people.
+///
+/// `founder` has the most complete log of the `replicas` that answer; only it can carry the recovery out. `generation`
+/// is the one that the asked member is in now.
+public record RecoveryOutcome(
+        Verdict verdict,
+        String why,
+        Optional<NodeId> founder,
+        boolean mayLose,
+        long generation,
+        List<Replica> replicas) {
+    public RecoveryOutcome {
+        replicas = List.copyOf(replicas);
+    }
+
+    public static RecoveryOutcome refused(String why, long generation) {
+        return new RecoveryOutcome(Verdict.REFUSED, why, Optional.empty(), false, generation, List.of());
+    }
+
+    public enum Verdict {
+        /// The shard has a leader, or a majority.
+        NEEDLESS,
+        REFUSED,
+        /// Two recoveries have met, and the operator has not said which side is to go on.
+        CONTESTED,
+        /// It can be done, and was not.
+        POSSIBLE,
+        DONE
+    }
+
+    /// Of one that does not answer, `term` and `end` are the last that it told to be safe, or 0.
+    public record Replica(NodeId node, boolean answers, boolean votes, boolean isWhole, long term, long end) {}
+}

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.generation;
+
+import io.trijet.consensus.Generation;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.Membership;
+import io.trijet.replication.ReplicationMetric;
+import io.trijet.replication.member.MemberParts;
+import io.trijet.replication.wire.MemberMessage;
+import java.time.Duration;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Tells the other members this one's generation, and knows which of them it is in conflict with. Owned by the shard's
+/// lane.
+///
+/// A member of the first generation says nothing. Any other tells it with every heartbeat to those that have not said
+/// hello in it, and once a second to all while the recovery is not over.
+public final class GenerationExchange {
+    private static final Logger logger = LoggerFactory.getLogger(GenerationExchange.class);
+    private static final long ROUND_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// A conflict is over when the other member has been silent for so long.
+    private static final long CONFLICT_NANOS = Duration.ofSeconds(3).toNanos();
+
+    private final Membership membership;
+    private final MemberParts parts;
+    private final GenerationStore store;
+    private final Set<NodeId> agreeing = new TreeSet<>();
+    private long toldNanos;
+    private final SortedMap<NodeId, Conflict> conflicts = new TreeMap<>();
+
+    /// A member is in a generation that this one cannot join: a rival, or one for which the disk has no room.
+    private record Conflict(Generation generation, boolean isRival, long heardNanos) {}
+
+    public GenerationExchange(Membership membership, MemberParts parts, GenerationStore store) {
+        this.membership = membership;
+        this.parts = parts;
+        this.store = store;
+        toldNanos = parts.clock().nanos();
+    }
+
+    /// The member has said hello in this generation.
+    public void agrees(NodeId member) {
+        conflicts.remove(member);
+        if (!store.generation().isFirst() && agreeing.add(member)) tell(member);
+    }
+
+    /// The member is, or may be, in another generation.
+    public void differs(NodeId member) {
+        agreeing.remove(member);
+        if (!store.generation().isFirst()) tell(member);
+    }
+
+    /// This member has entered another generation.
+    public void entered() {
+        conflicts.clear();
+        membership.others().forEach(this::differs);
+    }
+
+    public void tick(long nowNanos) {
+        conflicts.values().removeIf(conflict -> nowNanos - conflict.heardNanos > CONFLICT_NANOS);
+        if (store.generation().isFirst()) return;
+        boolean isRound = store.checkedFrom().isPresent() && nowNanos - toldNanos >= ROUND_NANOS;
+        if (isRound) toldNanos = nowNanos;
+        for (var member : membership.others()) if (isRound || !agreeing.contains(member)) tell(member);
+    }
+
+    private void tell(NodeId member) {
+        long term = parts.store().remembered().term();
+        parts.channel().send(member, new MemberMessage.GenerationReport(term, store.state()));
+    }
+
+    /// Why this member must take no part, with what to do; empty if it may.
+    public String conflict() {
+        if (conflicts.isEmpty()) return "";
+        var rivals = rivals().keySet();
+        return rivals.isEmpty()
+                ? conflicts.firstKey()
+                        + " was recovered by force, and the disk is too full to follow it: free some space"
+                : "this node and " + rivals
+                        + " were recovered by force without each other, and have different messages: say whose go on with 'trijet recover --keep NODE'";
+    }
+
+    /// The members that were heard lately in a rival generation.
+    public SortedMap<NodeId, Generation> rivals() {
+        var rivals = new TreeMap<NodeId, Generation>();
+        conflicts.forEach((member, conflict) -> {
+            if (conflict.isRival) rivals.put(member, conflict.generation);
+        });
+        return rivals;
+    }
+
+    public void metRival(NodeId member, Generation its) {
+        parts.meter().add(ReplicationMetric.RIVAL_GENERATIONS, 1);
+        met(member, new Conflict(its, true, parts.clock().nanos()));
+    }
+
+    public void lacksRoom(NodeId member, Generation its) {
+        met(member, new Conflict(its, false, parts.clock().nanos()));
+    }
+
+    private void met(NodeId member, Conflict conflict) {
+        if (conflicts.put(member, conflict) == null)
+            logger.error("broker={} stopped=\"{}\" node={}", parts.shard(), conflict(), membership.self());
+    }
+}

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.generation;
+
+import io.trijet.consensus.Generation;
+import io.trijet.environment.Clock;
+import io.trijet.environment.Disk;
+import io.trijet.replication.wire.BigEndianReader;
+import io.trijet.replication.wire.BigEndianWriter;
+import io.trijet.replication.wire.GenerationState;
+import io.trijet.replication.wire.MalformedMemberMessageException;
+import io.trijet.storage.MirroredValue;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/// This member's generation on its disk, and the time in which consumers are checked. Owned by the shard's lane.
+///
+/// A shard that was never recovered has no such file. A check that a restart interrupts begins again.
+///
+/// ```
+///  generation file:  version 1, founded here 1, `GenerationState`
+/// ```
+public final class GenerationStore {
+    /// For how long consumers are checked after the last voter has come back. Clients that were cut off with it have
+    /// come back by then.
+    public static final long CHECK_NANOS = Duration.ofMinutes(15).toNanos();
+
+    /// Less than this is a message's delay, and no reason to check for longer.
+    private static final long SLACK_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private static final String FILE = "generation";
+    private static final int VERSION = 1;
+    private static final long ROOM_BYTES = 1 << 16;
+
+    private final Disk disk;
+    private final Clock clock;
+    private final MirroredValue file;
+    private GenerationState stored = GenerationState.FIRST;
+    private boolean isFounder;
+    private long checkUntilNanos;
+
+    public GenerationStore(Disk memory, Clock clock) throws IOException {
+        disk = memory;
+        this.clock = clock;
+        file = MirroredValue.open(memory, FILE);
+        if (file.value().isPresent()) read(file.value().get());
+        checkUntilNanos = clock.nanos() + CHECK_NANOS;
+    }
+
+    private void read(byte[] bytes) throws IOException {
+        try {
+            var from = new BigEndianReader(MemorySegment.ofArray(bytes));
+            int version = from.getByte();
+            if (version != VERSION)
+                throw new IOException("the generation file has version " + version + ", not " + VERSION);
+            isFounder = from.getFlag("founded here");
+            stored = GenerationState.read(from);
+        } catch (MalformedMemberMessageException e) {
+            throw new IOException("the generation file is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    public Generation generation() {
+        return stored.generation();
+    }
+
+    /// True if this data directory has founded the generation.
+    public boolean isFounder() {
+        return isFounder;
+    }
+
+    public boolean isRestored() {
+        return stored.isRestored();
+    }
+
+    /// Present while consumers are checked.
+    public OptionalLong checkedFrom() {
+        return stored.checkNanos() > 0 ? OptionalLong.of(stored.checkFrom()) : OptionalLong.empty();
+    }
+
+    /// What the others are told.
+    public GenerationState state() {
+        return new GenerationState(generation(), isRestored(), stored.checkFrom(), checkNanos());
+    }
+
+    private long checkNanos() {
+        return stored.checkNanos() > 0 ? Math.max(0, checkUntilNanos - clock.nanos()) : 0;
+    }
+
+    /// False while the disk is too full for the first generation that is stored.
+    public boolean hasRoom() throws IOException {
+        return (file.value().isPresent() && disk.writesInPlace()) || disk.usableBytes() >= ROOM_BYTES;
+    }
+
+    /// This member belongs to a newer generation. Consumers are checked from `checkFrom` on, if that is present, or as
+    /// they were. Durable on return.
+    public void enter(Generation newer, boolean foundsIt, OptionalLong checkFrom) throws IOException {
+        isFounder = foundsIt;
+        var next = new GenerationState(newer, false, stored.checkFrom(), stored.checkNanos());
+        save(checkFrom.isPresent() ? checking(next, checkFrom.getAsLong(), CHECK_NANOS) : next);
+    }
+
+    /// Another member of this generation says how it stands.
+    public void learn(GenerationState told) throws IOException {
+        var next = new GenerationState(
+                generation(), isRestored() || told.isRestored(), stored.checkFrom(), stored.checkNanos());
+        long nanos = Math.min(told.checkNanos(), CHECK_NANOS);
+        boolean isNews =
+                nanos > checkNanos() + SLACK_NANOS || (checkNanos() > 0 && told.checkFrom() < next.checkFrom());
+        save(isNews && nanos > 0 ? checking(next, told.checkFrom(), Math.max(nanos, checkNanos())) : next);
+    }
+
+    private GenerationState checking(GenerationState state, long from, long nanos) {
+        checkUntilNanos = clock.nanos() + nanos;
+        long lowest = state.checkNanos() > 0 ? Math.min(from, state.checkFrom()) : from;
+        return new GenerationState(state.generation(), state.isRestored(), lowest, CHECK_NANOS);
+    }
+
+    /// With every heartbeat. `isComplete`: all vote that are to.
+    public void tick(boolean isComplete) throws IOException {
+        if (!isRestored()) checkUntilNanos = clock.nanos() + CHECK_NANOS;
+        long checking = checkNanos() > 0 ? CHECK_NANOS : 0;
+        save(new GenerationState(generation(), isRestored() || isComplete, stored.checkFrom(), checking));
+    }
+
+    private void save(GenerationState next) throws IOException {
+        if (next.equals(stored)) return;
+        var to = new BigEndianWriter(2 + GenerationState.MAX_BYTES)
+                .putByte(VERSION)
+                .putByte(isFounder ? 1 : 0);
+        next.write(to);
+        file.write(to.written().toArray(ValueLayout.JAVA_BYTE));
+        stored = next;
+    }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.generation;
+
+import io.trijet.consensus.RecoveryRule;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.Membership;
+import io.trijet.replication.member.MemberParts;
+import io.trijet.replication.member.ReplicaContext;
+import io.trijet.replication.wire.MemberMessage;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+
+/// Asks all members how they stand, for an operator who considers a forced recovery. Owned by the shard's lane.
+///
+/// It ends when all have answered that are not known to be down, or after a second. One survey runs at a time, and
+/// whoever asks meanwhile gets the next one.
+public final class ReplicaSurvey {
+    private static final long PATIENCE_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /// Hears the answers of the other members.
+    public interface Caller {
+        void answered(SortedMap<NodeId, RecoveryRule.Survivor> answers) throws IOException;
+    }
+
+    private final Membership membership;
+    private final MemberParts parts;
+    private final ReplicaContext context;
+    private final SortedMap<NodeId, RecoveryRule.Survivor> answers = new TreeMap<>();
+    private final Deque<Caller> callers = new ArrayDeque<>();
+    private final RandomGenerator randomness;
+    private long question;
+    private long begunNanos;
+
+    public ReplicaSurvey(Membership membership, MemberParts parts, ReplicaContext context, RandomGenerator randomness) {
+        this.membership = membership;
+        this.parts = parts;
+        this.context = context;
+        this.randomness = randomness;
+    }
+
+    public boolean isBusy() {
+        return callers.size() > 1;
+    }
+
+    public void ask(Caller caller) throws IOException {
+        callers.add(caller);
+        if (callers.size() == 1) begin();
+    }
+
+    private void begin() throws IOException {
+        answers.clear();
+        question = randomness.nextLong();
+        begunNanos = parts.clock().nanos();
+        tick(begunNanos);
+    }
+
+    public void tick(long nowNanos) throws IOException {
+        if (callers.isEmpty()) return;
+        var awaited = awaited();
+        if (awaited.isEmpty() || nowNanos - begunNanos >= PATIENCE_NANOS) {
+            end();
+            return;
+        }
+        long term = parts.store().remembered().term();
+        for (var member : awaited) context.send(member, new MemberMessage.AskStanding(term, question));
+    }
+
+    public void received(NodeId from, MemberMessage.Standing standing) throws IOException {
+        if (callers.isEmpty() || standing.link() != question) return;
+        answers.put(from, standing.survivor());
+        if (awaited().isEmpty()) end();
+    }
+
+    private List<NodeId> awaited() {
+        return membership.others().stream()
+                .filter(member -> context.isReachable(member) && !answers.containsKey(member))
+                .toList();
+    }
+
+    private void end() throws IOException {
+        callers.remove().answered(new TreeMap<>(answers));
+        if (!callers.isEmpty()) begin();
+    }
+}

@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.mode;
+
+import io.trijet.consensus.Event;
+import io.trijet.consensus.LogEnd;
+import io.trijet.consensus.RecoveryRule;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.Membership;
+import io.trijet.replication.RecoveryOutcome;
+import io.trijet.replication.RecoveryStatus;
+import io.trijet.replication.RecoveryWish;
+import io.trijet.replication.ReplicationMetric;
+import io.trijet.replication.Sites;
+import io.trijet.replication.election.ConfigurationHistory;
+import io.trijet.replication.election.VoterAdmission;
+import io.trijet.replication.generation.GenerationExchange;
+import io.trijet.replication.generation.GenerationStore;
+import io.trijet.replication.generation.ReplicaSurvey;
+import io.trijet.replication.log.ReplicatedLog;
+import io.trijet.replication.log.ReplicationParts;
+import io.trijet.replication.wire.GenerationState;
+import io.trijet.replication.wire.LoggedConfiguration;
+import io.trijet.replication.wire.MemberMessage;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Carries out forced recoveries (`raft`): founds a generation when an operator asks for it, and joins one that another
+/// member has founded. Owned by the shard's lane.
+///
+/// The generation is on the disk first, and the term last. A start that finds a term below its generation's does again
+/// what lies between the two. Every member takes a new directory id, so that only the founder counts until the others
+/// are admitted like replaced disks.
+final class ForcedRecovery {
+    private static final Logger logger = LoggerFactory.getLogger(ForcedRecovery.class);
+
+    private final RaftReplication member;
+    private final RaftDriver raft;
+    private final VoterAdmission admission;
+    private final ConfigurationHistory configurations;
+    private final Membership membership;
+    private final ReplicatedLog local;
+    private final RandomGenerator randomness;
+    private final Sites sites;
+    private final FeatureLevel level;
+    private final GenerationStore store;
+    private final GenerationExchange exchange;
+    private final ReplicaSurvey survey;
+
+    ForcedRecovery(
+            RaftReplication member,
+            RaftDriver raft,
+            VoterAdmission admission,
+            ConfigurationHistory configurations,
+            ReplicationParts given)
+            throws IOException {
+        this.member = member;
+        this.raft = raft;
+        this.admission = admission;
+        this.configurations = configurations;
+        membership = member.membership;
+        local = member.local;
+        randomness = given.environment().randomness();
+        sites = given.sites();
+        level = given.level();
+        store = new GenerationStore(given.memory(), member.clock);
+        exchange = new GenerationExchange(membership, member.parts, store);
+        survey = new ReplicaSurvey(membership, member.parts, member, randomness);
+        member.parts.channel().belongsTo(store.generation());
+    }
+
+    void start() throws IOException {
+        if (raft.term() < store.generation().firstTerm()) enter();
+        else if (!store.isFounder()) local.follow(store.generation());
+    }
+
+    GenerationExchange exchange() {
+        return exchange;
+    }
+
+    RecoveryStatus status() {
+        if (store.generation().isFirst() && exchange.conflict().isEmpty()) return RecoveryStatus.NEVER;
+        return new RecoveryStatus(
+                store.generation(),
+                local.isSuperseded() || !exchange.conflict().isEmpty(),
+                store.isRestored(),
+                waivesZones(),
+                store.checkedFrom(),
+                exchange.conflict());
+    }
+
+    /// The operator's command has relaxed the rule, until a voter of a second zone is back.
+    private boolean waivesZones() {
+        if (store.isRestored() || sites.acknowledgingZones().isEmpty()) return false;
+        var zones = configurations.voting().voters().stream().mapToObj(this::zoneOf);
+        return zones.distinct().count() == 1;
+    }
+
+    private String zoneOf(int number) {
+        return membership.member(number).map(sites::zoneOf).orElse("");
+    }
+
+    /// `isComplete`: all vote that are to.
+    void tick(long nowNanos, BooleanSupplier isComplete) throws IOException {
+        exchange.tick(nowNanos);
+        survey.tick(nowNanos);
+        if (!store.generation().isFirst() && store.hasRoom())
+            store.tick(!store.isRestored() && isComplete.getAsBoolean() && !waivesZones());
+    }
+
+    void received(NodeId from, MemberMessage.Recovery message) throws IOException {
+        switch (message) {
+            case MemberMessage.GenerationReport report -> met(from, report.state());
+            case MemberMessage.AskStanding ask ->
+                member.send(from, new MemberMessage.Standing(raft.term(), ask.link(), standing()));
+            case MemberMessage.Standing standing -> survey.received(from, standing);
+        }
+    }
+
+    private void met(NodeId from, GenerationState told) throws IOException {
+        switch (store.generation().kinOf(told.generation(), raft.term())) {
+            case SAME -> {
+                if (store.hasRoom()) store.learn(told);
+                if (member.parts.channel().directoryIdOf(from).isEmpty()) member.ungreeted(from);
+            }
+            case ANCESTOR -> exchange.differs(from);
+            case DESCENDANT -> {
+                if (store.hasRoom()) join(from, told);
+                else exchange.lacksRoom(from, told.generation());
+            }
+            case RIVAL -> exchange.metRival(from, told.generation());
+        }
+    }
+
+    /// Consumers may have been given whatever is safe here, also if the founder believed that it had everything.
+    private void join(NodeId from, GenerationState told) throws IOException {
+        var newer = told.generation();
+        long fork = newer.forkAfter(local.log().lastPoint().term());
+        boolean hasMore =
+                local.safeEnd() > fork || (told.checkNanos() > 0 && local.log().end() > fork);
+        logger.warn(
+                "broker={} joins the forced recovery that {} tells of generation={} fork={} end={} safeEnd={} node={}",
+                member.shard,
+                from,
+                newer.number(),
+                fork,
+                local.log().end(),
+                local.safeEnd(),
+                membership.self());
+        member.meter.add(ReplicationMetric.GENERATIONS_JOINED, 1);
+        store.enter(newer, false, hasMore ? OptionalLong.of(fork) : OptionalLong.empty());
+        store.learn(told);
+        enter();
+    }
+
+    private void found(boolean mayLose) throws IOException {
+        var log = local.log();
+        var durable = log.pointAt(log.persistedEnd());
+        var end = new LogEnd(durable.term(), durable.position());
+        int own = raft.number(membership.self());
+        var newer = store.generation()
+                .next(
+                        raft.term(),
+                        randomness.nextLong(),
+                        own,
+                        end,
+                        exchange.rivals().values());
+        logger.warn(
+                "broker={} forced recovery generation={} fork={} mayLose={} node={}",
+                member.shard,
+                newer.number(),
+                newer.fork(),
+                mayLose,
+                membership.self());
+        member.meter.add(ReplicationMetric.FORCED_RECOVERIES, 1);
+        store.enter(newer, true, mayLose ? OptionalLong.of(newer.fork()) : OptionalLong.empty());
+        enter();
+    }
+
+    private void enter() throws IOException {
+        var generation = store.generation();
+        member.parts.channel().belongsTo(generation);
+        member.handshakes.forget();
+        if (store.isFounder()) local.agrees();
+        else local.follow(generation);
+        member.rollback.beginAnew();
+        admission.beginAnew(store.isFounder());
+        var founders = new LoggedConfiguration(generation.firstTerm(), generation.founders(), membership.names());
+        var _ = configurations.learn(founders);
+        member.store.save(member.store.remembered().withLossy(generation.firstTerm()));
+        raft.decide(new Event.Recovered(generation));
+        local.listener().recovered();
+        exchange.entered();
+        member.olderCopy();
+    }
+
+    // ---- What an operator asks
+
+    void recover(RecoveryWish wish, Consumer<RecoveryOutcome> outcome) throws IOException {
+        var refusal = refusal();
+        if (refusal.isPresent()) outcome.accept(refused(refusal.get()));
+        else survey.ask(answers -> outcome.accept(decide(wish, answers)));
+    }
+
+    /// A new data directory has not heard the cluster's feature level.
+    private Optional<String> refusal() {
+        if (survey.isBusy()) return Optional.of("another recovery is being considered: try again");
+        return level.refusal(FeatureLevel.RECOVERY, "forced recoveries")
+                .map(why -> local.log().end() > 0
+                        ? why
+                        : membership.self() + " has no replica: start a node that has one, or restore a backup");
+    }
+
+    private RecoveryOutcome refused(String why) {
+        return RecoveryOutcome.refused(why, store.generation().number());
+    }
+
+    private RecoveryOutcome decide(RecoveryWish wish, SortedMap<NodeId, RecoveryRule.Survivor> answers)
+            throws IOException {
+        var rivals = exchange.rivals().keySet();
+        if (rivals.isEmpty() && !exchange.conflict().isEmpty()) return refused(exchange.conflict());
+        answers.put(membership.self(), standing());
+        var planner =
+                new RecoveryPlanner(member, answers, rivals, store.generation().number());
+        if (!rivals.isEmpty() && !wish.keepsThisSide())
+            return planner.without(RecoveryOutcome.Verdict.CONTESTED, exchange.conflict());
+        var survivors = List.copyOf(answers.values());
+        var plan = planner.plan(
+                rivals.isEmpty() ? RecoveryRule.judge(survivors, this::zoneOf) : RecoveryRule.overRival(survivors));
+        boolean isWished = !wish.isDryRun() && (wish.acceptsDataLoss() || !plan.mayLose());
+        boolean isOwn = plan.founder().equals(Optional.of(membership.self()));
+        if (plan.verdict() != RecoveryOutcome.Verdict.POSSIBLE || !isOwn) return plan;
+        if (!store.hasRoom()) return refused("the disk of " + membership.self() + " is full: free some space");
+        if (!isWished) return plan;
+        found(plan.mayLose());
+        return new RecoveryOutcome(
+                RecoveryOutcome.Verdict.DONE,
+                plan.why(),
+                plan.founder(),
+                plan.mayLose(),
+                store.generation().number(),
+                plan.replicas());
+    }
+
+    private RecoveryRule.Survivor standing() throws IOException {
+        local.log().write();
+        var last = local.log().lastPoint();
+
+        return new RecoveryRule.Survivor(
+                raft.number(membership.self()),
+                new LogEnd(last.term(), last.position()),
+                local.vouchedEnd(),
+                configurations.voting(),
+                local.isWhole() && local.state().isHere(),
+                member.confirms(),
+                raft.workingLeader(),
+                !sites.acknowledgingZones().isEmpty());
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.replication.mode;
+
+import io.trijet.consensus.RecoveryRule;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.MemberHealth;
+import io.trijet.replication.RecoveryOutcome;
+import io.trijet.replication.wire.DirectoryState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/// Says for an operator what a verdict on a forced recovery means. On the shard's lane; keeps nothing.
+record RecoveryPlanner(
+        RaftReplication member, SortedMap<NodeId, RecoveryRule.Survivor> answers, Set<NodeId> rivals, long generation) {
+    RecoveryOutcome plan(RecoveryRule.Verdict verdict) {
+        var silent = member.membership.others().stream()
+                .filter(other -> !answers.containsKey(other) && !rivals.contains(other))
+                .filter(other -> member.detector.health(other).state() == MemberHealth.State.ALIVE)
+                .toList();
+        return switch (verdict) {
+            case RecoveryRule.Verdict.Needless() ->
+                without(RecoveryOutcome.Verdict.NEEDLESS, "it has a leader, or a majority answers");
+            case RecoveryRule.Verdict _
+            when !silent.isEmpty() ->
+                without(
+                        RecoveryOutcome.Verdict.REFUSED,
+                        silent.getFirst() + " runs, and did not say how it stands: try again, or stop it");
+            case RecoveryRule.Verdict.NoLog() ->
+                without(
+                        RecoveryOutcome.Verdict.REFUSED,
+                        "no node that answers has an undamaged replica: start one that has, or restore a backup");
+            case RecoveryRule.Verdict.Possible(int number, boolean mayLose) -> {
+                var founder = member.membership.member(number).orElseThrow();
+                var why = mayLose
+                        ? "the other replicas may have acknowledged messages that " + founder + " lacks"
+                        : founder + " has every acknowledged message, as far as the nodes that answer can know";
+                yield new RecoveryOutcome(
+                        RecoveryOutcome.Verdict.POSSIBLE, why, Optional.of(founder), mayLose, generation, replicas());
+            }
+        };
+    }
+
+    RecoveryOutcome without(RecoveryOutcome.Verdict verdict, String why) {
+        return new RecoveryOutcome(verdict, why, Optional.empty(), false, generation, replicas());
+    }
+
+    private List<RecoveryOutcome.Replica> replicas() {
+        return member.membership.members().stream()
+                .filter(member::feeds)
+                .map(this::replica)
+                .toList();
+    }
+
+    private RecoveryOutcome.Replica replica(NodeId node) {
+        var answer = answers.get(node);
+        if (answer != null) {
+            boolean votes = answer.counts() && answer.voters().contains(answer.member());
+            return new RecoveryOutcome.Replica(
+                    node,
+                    true,
+                    votes,
+                    answer.isWhole(),
+                    answer.last().term(),
+                    answer.last().position());
+        }
+        var known = member.rollback.lastKnown(node);
+        return new RecoveryOutcome.Replica(
+                node,
+                false,
+                member.votingMembers().now().contains(node),
+                false,
+                known.map(DirectoryState::term).orElse(0L),
+                known.map(DirectoryState::position).orElse(0L));
+    }
+}

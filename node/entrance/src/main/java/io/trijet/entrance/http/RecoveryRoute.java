@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.RecoveryAnswer;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.RecoveryOutcome;
+import io.trijet.replication.RecoveryWish;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/// `/v1/recovery`: `GET` says what a forced recovery would do, and `POST` carries it out on this node.
+final class RecoveryRoute {
+    private static final Logger LOG = LoggerFactory.getLogger(RecoveryRoute.class);
+
+    private final NodeQueries queries;
+    private final HttpAccess access;
+
+    RecoveryRoute(NodeQueries queries, HttpAccess access) {
+        this.queries = queries;
+        this.access = access;
+    }
+
+    void routes(HttpRouting.Builder routing) {
+        ControlApi.get(routing, "/v1/recovery", this::plan);
+        routing.post("/v1/recovery", this::recover);
+    }
+
+    private void plan(ServerRequest request, ServerResponse response) {
+        boolean keepsThisSide =
+                request.query().first("keepThisSide").filter("true"::equals).isPresent();
+        answer(response, known(), new RecoveryWish(true, false, keepsThisSide));
+    }
+
+    private void recover(ServerRequest request, ServerResponse response) {
+        var body = ControlChanges.body(access, request);
+        ControlChanges.requireKnown(body, "brokerNames", "acceptDataLoss", "keepThisSide");
+        var wish = new RecoveryWish(false, flag(body, "acceptDataLoss"), flag(body, "keepThisSide"));
+        var shards = shards(body.path("brokerNames"));
+        LOG.warn(
+                "forced recovery asked for brokers={} acceptDataLoss={} keepThisSide={} remote={}",
+                shards,
+                wish.acceptsDataLoss(),
+                wish.keepsThisSide(),
+                request.remotePeer().host());
+        answer(response, shards, wish);
+    }
+
+    private void answer(ServerResponse response, List<String> shards, RecoveryWish wish) {
+        var rows = queries.ofEach(
+                shards,
+                (String shard, Consumer<RecoveryAnswer.RecoveryRow> answer) -> queries.known()
+                        .recover(
+                                shard,
+                                wish,
+                                (outcome, newestMillis) -> answer.accept(row(shard, outcome, newestMillis))));
+        HttpAnswers.send(
+                response, new RecoveryAnswer(queries.known().config().self().name(), rows));
+    }
+
+    private static boolean flag(JsonNode body, String field) {
+        var given = body.path(field);
+        if (!given.isMissingNode() && !given.isBoolean())
+            throw Problem.wrongParameter(field + " is " + given, "give true or false");
+        return given.asBoolean(false);
+    }
+
+    private List<String> known() {
+        var config = queries.known().config();
+        return config.shards().stream()
+                .filter(shard -> !config.added().isComing(config.shardNumber(shard)))
+                .toList();
+    }
+
+    private List<String> shards(JsonNode given) {
+        var known = known();
+        var names =
+                given.valueStream().map(name -> name.asString("")).distinct().toList();
+        if (!given.isArray() || names.isEmpty() || !known.containsAll(names))
+            throw Problem.wrongParameter("brokerNames is not a list of broker names", "the cluster has " + known);
+        return names;
+    }
+
+    private RecoveryAnswer.RecoveryRow row(String shard, RecoveryOutcome outcome, long newestMillis) {
+        var replicas = outcome.replicas().stream()
+                .map(one -> new RecoveryAnswer.SurvivorRow(
+                        one.node().name(), one.answers(), one.votes(), one.isWhole(), one.term(), one.end()))
+                .toList();
+        boolean isRecovering = queries.known()
+                .view(shard)
+                .filter(view -> !view.replication().recovery().isRestored())
+                .isPresent();
+        return new RecoveryAnswer.RecoveryRow(
+                shard,
+                outcome.verdict().name().toLowerCase(Locale.ROOT),
+                outcome.why(),
+                outcome.founder().map(NodeId::name).orElse(""),
+                outcome.mayLose(),
+                outcome.generation(),
+                isRecovering,
+                newestMillis,
+                replicas);
+    }
+}
