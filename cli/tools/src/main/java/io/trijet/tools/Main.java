@@ -16,6 +16,7 @@ import io.trijet.tools.cli.MirrorCommand;
 import io.trijet.tools.cli.NodeActions;
 import io.trijet.tools.cli.PromoteCommand;
 import io.trijet.tools.cli.QuotaCommand;
+import io.trijet.tools.cli.RecoverCommand;
 import io.trijet.tools.cli.SendCommand;
 import io.trijet.tools.cli.SettingsCommand;
 import io.trijet.tools.cli.StatusCommand;
@@ -29,8 +30,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
 /// The operator's command line: `trijet status`, `send`, `consume`, `promote`, `verify`, `leader`, `node`,
-/// `cluster`, `broker`, `balancer`, `zone`, `upgrade`, `config`, `topic`, `group`, `message`, `mirror`, `user`, `acl`,
-/// `quota`, `apply`, `export` and `takeover`.
+/// `cluster`, `broker`, `balancer`, `zone`, `recover`, `upgrade`, `config`, `topic`, `group`, `message`, `mirror`,
+/// `user`, `acl`, `quota`, `apply`, `export` and `takeover`.
 @Command(
         name = "trijet",
         mixinStandardHelpOptions = true,
@@ -48,6 +49,7 @@ import picocli.CommandLine.ScopeType;
             BrokerCommand.class,
             BalancerCommand.class,
             ZoneCommand.class,
+            RecoverCommand.class,
             UpgradeCommand.class,
             SettingsCommand.class,
             TopicCommand.class,

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.api.answer.RecoveryAnswer;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.function.ToLongFunction;
+
+/// Chooses, from what each node says of a forced recovery, what to do with each broker name. Pure.
+///
+/// The nodes may be on both sides of a partition. One that knows of a leader or of a rival outweighs all others, and of
+/// several that would go on alone only the one with the most complete log does.
+final class RecoveryChoice {
+    private static final List<String> BY_WEIGHT = List.of("refused", "possible", "needless", "contested");
+
+    private RecoveryChoice() {}
+
+    /// One row for each broker name; the founder's own, where it has answered.
+    static List<RecoveryAnswer.RecoveryRow> of(List<RecoveryAnswer> answers) {
+        var chosen = new LinkedHashMap<String, Said>();
+        for (var answer : answers)
+            for (var row : answer.brokerNames())
+                chosen.merge(row.brokerName(), new Said(answer.node(), row), BinaryOperator.maxBy(Said.ORDER));
+        return chosen.values().stream().map(Said::row).toList();
+    }
+
+    private record Said(String node, RecoveryAnswer.RecoveryRow row) {
+        static final Comparator<Said> ORDER = Comparator.<Said>comparingInt(
+                        said -> BY_WEIGHT.indexOf(said.row.verdict()))
+                .thenComparingLong(said -> said.ofFounder(RecoveryAnswer.SurvivorRow::term))
+                .thenComparingLong(said -> said.ofFounder(RecoveryAnswer.SurvivorRow::end))
+                .thenComparing(said -> said.node.equals(said.row.founder()));
+
+        long ofFounder(ToLongFunction<RecoveryAnswer.SurvivorRow> figure) {
+            return row.replicas().stream()
+                    .filter(replica -> replica.node().equals(row.founder()))
+                    .mapToLong(figure)
+                    .sum();
+        }
+    }
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.api.answer.RecoveryAnswer;
+import io.trijet.protocol.text.TextTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// What `trijet recover` prints for people. Pure.
+final class RecoveryText {
+    private RecoveryText() {}
+
+    static boolean hasLeader(RecoveryAnswer.RecoveryRow row) {
+        return row.verdict().equals("done") || row.verdict().equals("needless");
+    }
+
+    /// Where each log ends, and what would be done.
+    static String plan(List<RecoveryAnswer.RecoveryRow> plans) {
+        var table = new TextTable("BROKER NAME", "NODE", "STATE", "TERM", "LOG ENDS AT");
+        var lines = new ArrayList<String>();
+        for (var plan : plans) {
+            for (var replica : plan.replicas())
+                table.row(
+                        plan.brokerName(),
+                        replica.node(),
+                        state(replica),
+                        replica.term() == 0 ? null : replica.term(),
+                        end(replica));
+            lines.add(plan.brokerName() + ": " + intent(plan));
+        }
+        return (table.isEmpty() ? "" : table + "\n") + String.join("\n", lines);
+    }
+
+    private static String state(RecoveryAnswer.SurvivorRow replica) {
+        if (!replica.answers()) return "does not answer";
+        if (!replica.isWhole()) return "answers, incomplete or damaged";
+        return replica.votes() ? "answers" : "answers, has no vote";
+    }
+
+    private static String end(RecoveryAnswer.SurvivorRow replica) {
+        if (replica.answers()) return Long.toString(replica.end());
+        return replica.end() == 0 ? "unknown" : replica.end() + " or later";
+    }
+
+    private static String intent(RecoveryAnswer.RecoveryRow plan) {
+        if (plan.verdict().equals("needless")) return "needs no recovery: " + plan.why();
+        if (!plan.verdict().equals("possible")) return "cannot be recovered: " + plan.why();
+        if (!plan.mayLose()) return plan.founder() + " would lead, and nothing is lost: " + plan.why();
+        var since = plan.newestMillis() > 0 ? " after " + CommandContext.time(plan.newestMillis()) : "";
+        return plan.founder() + " would lead, and MESSAGES STORED" + since.toUpperCase(Locale.ROOT) + " MAY BE LOST: "
+                + plan.why();
+    }
+
+    static String result(List<RecoveryAnswer.RecoveryRow> results) {
+        var lines = new ArrayList<String>();
+        for (var result : results) {
+            if (result.verdict().equals("done"))
+                lines.add(result.brokerName() + " was recovered by " + result.founder() + ", in generation "
+                        + result.generation());
+            else if (result.isRecovering() && hasLeader(result))
+                lines.add(result.brokerName() + " was recovered before");
+            else if (!hasLeader(result))
+                lines.add(result.brokerName() + " was NOT recovered, run this again: " + result.why());
+        }
+        lines.add(
+                "The other nodes may still run behind a partition. What they acknowledge there is kept in diverged/ when they"
+                        + " come back, and can be sent again: see zones.md. Start or replace them soon, to have more than one copy.");
+        return String.join("\n", lines);
+    }
+}
