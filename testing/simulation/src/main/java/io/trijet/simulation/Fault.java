@@ -85,7 +85,12 @@ enum Fault {
     SLOW,
     /// The nodes are in two or three zones, of which one goes dark now and then. In some runs one is preferred to lead,
     /// or acknowledgements need two.
-    ZONES;
+    ZONES,
+    /// A majority of the nodes is switched off, destroyed or cut off, and an operator recovers the others by force:
+    /// also while they run on, and on both sides of a partition.
+    LOST_MAJORITY,
+    /// No fault, and never drawn: only plain messages, few of them, and small clusters, for many seeds in little time.
+    LIGHT_LOAD;
 
     /// True if the damage is only found by the scrubber or a reader.
     boolean isLatent() {
@@ -100,7 +105,14 @@ enum Fault {
                 || this == SECOND_CLUSTER
                 || this == VERSION_5
                 || this == USERS
-                || this == ZONES;
+                || this == ZONES
+                || this == LOST_MAJORITY;
+    }
+
+    /// True if it cannot be in a run with `LOST_MAJORITY`: it may take the survivor's copy, or its checks allow no
+    /// loss.
+    boolean needsMajority() {
+        return takesOnlyCopy() || this == VERSION_5 || this == USERS || this == ADD_SHARD;
     }
 
     /// True if it only matters where retention deletes within seconds.
@@ -121,7 +133,8 @@ enum Fault {
         return switch (this) {
             case OLD_COPY, ROT, ROT_LIVE, STALE_SECTOR, MISDIRECTED_WRITE, UNREADABLE_SECTOR ->
                 (mode == ReplicationMode.SYNC || mode == ReplicationMode.RAFT) && keepsPages;
-            case WIPE, CHANGE_VOTERS, ADD_SHARD, VERSION_5, USERS, ZONES -> mode == ReplicationMode.RAFT && keepsPages;
+            case WIPE, CHANGE_VOTERS, ADD_SHARD, VERSION_5, USERS, ZONES, LOST_MAJORITY ->
+                mode == ReplicationMode.RAFT && keepsPages;
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
             case SLOW -> mode == ReplicationMode.RAFT;
             case CUT, ISOLATE, RESET, STAY_AWAY, OLD_CONFIG, PROMOTE -> mode != ReplicationMode.SINGLE;
@@ -138,7 +151,8 @@ enum Fault {
                     OTHER_FILES,
                     EDIT_SETTINGS,
                     BACKUP,
-                    SECOND_CLUSTER -> true;
+                    SECOND_CLUSTER,
+                    LIGHT_LOAD -> true;
         };
     }
 }

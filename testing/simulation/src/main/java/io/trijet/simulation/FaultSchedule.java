@@ -86,7 +86,9 @@ final class FaultSchedule extends FaultSource {
                     BACKUP,
                     SECOND_CLUSTER,
                     VERSION_5,
-                    USERS -> {}
+                    USERS,
+                    LOST_MAJORITY,
+                    LIGHT_LOAD -> {}
             case PROMOTE -> {
                 if (chance.nextInt(3) == 0) injector.operator().promoteSomebody();
             }

@@ -30,7 +30,9 @@ final class IdleLog {
     /// The last step of a run, whose members were stopped to be judged: it would delete what the other checks read.
     /// In a third of the seeds that delete, the cluster starts again and gets a burst that ends in a new segment.
     void check(EntitlementWatcher entitlement) {
-        if (!plan.keeping().isShort() || cluster.world().random("idle log").nextInt(3) > 0) return;
+        if (!plan.keeping().isShort()
+                || plan.isLight()
+                || cluster.world().random("idle log").nextInt(3) > 0) return;
         for (var member : cluster.members()) {
             member.release();
             member.start();

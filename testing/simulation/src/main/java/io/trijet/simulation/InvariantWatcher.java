@@ -2,6 +2,7 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.view.NodeView;
+import io.trijet.consensus.Generation;
 import io.trijet.environment.NodeId;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.ReplicationMetric;
@@ -128,7 +129,10 @@ final class InvariantWatcher {
     /// Only candidates raise the term, so a term without a leader is one that nobody won.
     private void countContested(String shard, long term) {
         Long highest = terms.get(shard);
-        if (highest != null && term > highest + 1 && cluster.plan().mode() == ReplicationMode.RAFT)
+        if (highest != null
+                && term > highest + 1
+                && term < Generation.TERMS
+                && cluster.plan().mode() == ReplicationMode.RAFT)
             cluster.situations().met(Situation.CONTESTED_ELECTION);
         terms.merge(shard, term, Math::max);
     }

@@ -11,6 +11,7 @@ import io.trijet.storage.CommitLog;
 import io.trijet.storage.DamagePolicy;
 import io.trijet.storage.DataDirectory;
 import io.trijet.storage.LogIdentity;
+import io.trijet.storage.LogInspection;
 import io.trijet.storage.StorageContext;
 import io.trijet.storage.record.RecordKind;
 import io.trijet.storage.record.RecordReader;
@@ -19,7 +20,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.zip.CRC32C;
 
@@ -45,6 +48,29 @@ final class LogDump {
         });
         contents.logDigest(String.join(" ", digests));
         return contents;
+    }
+
+    /// The ids of the messages in `diverged/` of all shards.
+    static Set<String> diverged(SimulatedMember member) {
+        var ids = new HashSet<String>();
+        ofEachLog(member, (shard, _) -> {
+            var disk = DataDirectory.shard(
+                    member.machine().disk(), member.config().grown().shardNumber(shard));
+            for (var tail : LogInspection.diverged(disk)) {
+                if (!tail.isWhole()) continue;
+                var records = RecordReader.verifying(
+                        LogInspection.divergedBytes(disk, tail), tail.from().position());
+                while (records.next()) if (records.kind() == RecordKind.MESSAGES) addIds(records.payload(), ids);
+            }
+            return shard;
+        });
+        return ids;
+    }
+
+    private static void addIds(MemorySegment payload, Set<String> ids) {
+        for (long at = 0; at < payload.byteSize(); at += MessageCodec.storedBytes(payload, at))
+            if (MessageCodec.topic(payload, at).equals(SimulatedLoad.TOPIC))
+                ids.add(MessageBodies.message(payload, at).id());
     }
 
     /// What each shard's log has of delayed messages to this topic.

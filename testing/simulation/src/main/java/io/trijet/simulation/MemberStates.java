@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
+import io.trijet.replication.RecoveryStatus;
+import io.trijet.replication.ReplicationView;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Formats the state of every member in one line.
@@ -23,8 +26,15 @@ final class MemberStates {
                             return " " + shard.name() + " " + replication.leadership() + " end=" + replication.end()
                                     + " persisted="
                                     + replication.persistedEnd() + " safe=" + replication.safeEnd() + " indexed="
-                                    + shard.indexedEnd();
+                                    + shard.indexedEnd() + recovery(replication);
                         })
                         .collect(Collectors.joining());
+    }
+
+    private static String recovery(ReplicationView view) {
+        var status = view.recovery();
+        if (status.equals(RecoveryStatus.NEVER)) return "";
+        return " voters=" + new TreeSet<>(view.voters().now()) + (status.isSuperseded() ? " superseded " : " ")
+                + status.conflict();
     }
 }

@@ -6,6 +6,7 @@ import io.trijet.protocol.PullSysFlag;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.name.Names;
 import io.trijet.simulation.checker.QueueId;
 import io.trijet.simulation.checker.ReplicaContents;
 import java.util.function.Consumer;
@@ -41,7 +42,7 @@ final class QueueReader {
     }
 
     void start() {
-        var ofQueue = SimulatedConsumer.queueFields("readers", queue);
+        var ofQueue = SimulatedConsumer.queueFields(Names.TOOLS_GROUP, queue);
         int sysFlag = PullSysFlag.SUBSCRIPTION | PullSysFlag.LITE_PULL;
         var fields = SimulatedConsumer.pull(ofQueue, next, MAX_MESSAGES, sysFlag, 0);
         caller.ask(

@@ -45,6 +45,17 @@ record RunPlan(
     private static final long MAX_SHORT_PAUSE = 8 * MILLI;
     private static final int MIN_SHORT_BODY = 512;
 
+    private static final long LIGHT_PAUSE = 50 * MILLI;
+    private static final int LIGHT_BODY = 4096;
+    private static final Set<Fault> COSTLY = Set.of(
+            Fault.BACKUP,
+            Fault.SECOND_CLUSTER,
+            Fault.CHANGE_VOTERS,
+            Fault.ADD_SHARD,
+            Fault.VERSION_5,
+            Fault.EDIT_SETTINGS,
+            Fault.UPGRADE);
+
     RunPlan {
         faults = Collections.unmodifiableSet(faults.isEmpty() ? EnumSet.noneOf(Fault.class) : EnumSet.copyOf(faults));
     }
@@ -118,7 +129,7 @@ record RunPlan(
         long segmentBytes = isShort ? MIN_SHORT_SEGMENT << (size % 2) : (2 * MIN_SHORT_SEGMENT) << size;
         var retention = RetentionPlan.draw(keeping, isShort, segmentBytes);
         if (needsArchive && !retention.isTopicKept()) retention = retention.keepingTopic(RetentionPlan.ALL);
-        return new RunPlan(
+        var plan = new RunPlan(
                 chosen,
                 flush,
                 nodes,
@@ -137,6 +148,35 @@ record RunPlan(
                 keeping(retention, faults, world),
                 links(chance),
                 links(chance).withLoss(0).withRepeat(0).withReorder(0),
+                faults);
+        return plan.isLight() ? plan.lightened(choice.nodes().orElse(Math.min(nodes, 5))) : plan;
+    }
+
+    boolean isLight() {
+        return faults.contains(Fault.LIGHT_LOAD);
+    }
+
+    /// Bodies are large, so that retention still has something to delete.
+    private RunPlan lightened(int fewerNodes) {
+        return new RunPlan(
+                mode,
+                flush,
+                fewerNodes,
+                shards == 3 || faults.contains(Fault.ADD_SHARD) ? 2 : 1,
+                segmentBytes,
+                1,
+                1,
+                1,
+                LIGHT_BODY,
+                LIGHT_PAUSE,
+                faultNanos,
+                meanCalmNanos,
+                mayLoseData,
+                restartsFast,
+                false,
+                keeping,
+                members,
+                clients,
                 faults);
     }
 
@@ -205,10 +245,14 @@ record RunPlan(
         if (world.random("second").nextBoolean()) chosen.remove(Fault.SECOND_CLUSTER);
         if (world.random("version 5").nextBoolean()) chosen.remove(Fault.VERSION_5);
         if (world.random("zones").nextBoolean()) chosen.remove(Fault.ZONES);
+        if (world.random("majority").nextInt(5) > 0 || !choice.with().isEmpty()) chosen.remove(Fault.LOST_MAJORITY);
+        chosen.remove(Fault.LIGHT_LOAD);
+        if (choice.with().contains(Fault.LIGHT_LOAD)) chosen.removeAll(COSTLY);
         for (var fault : choice.with()) if (fault.fits(mode, flush)) chosen.add(fault);
         if (choice.with().stream().anyMatch(Fault::needsNewVersion)) chosen.remove(Fault.UPGRADE);
         chosen.removeAll(choice.without());
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
+        if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
         if (!chosen.contains(Fault.VERSION_5)) chosen.remove(Fault.USERS);
         // Most checks of these clients need to know when a message is visible again.
         else if (world.random("clocks of version 5").nextInt(4) > 0)

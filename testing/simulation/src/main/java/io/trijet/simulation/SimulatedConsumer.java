@@ -28,6 +28,7 @@ final class SimulatedConsumer extends SimulatedApplication {
     private final QueueId queue;
     private long nextOffset;
     private long routedNanos;
+    private long answeredPullNanos;
     /// A group without progress is told the end of a queue that retention has emptied, and later nothing: until a
     /// commit was acknowledged that is no step back.
     private long lastTold;
@@ -97,7 +98,13 @@ final class SimulatedConsumer extends SimulatedApplication {
         });
     }
 
+    /// When the last pull began that was answered.
+    long answeredPullNanos() {
+        return answeredPullNanos;
+    }
+
     private void pulled(SimulatedMember source, long started, Frame frame) {
+        answeredPullNanos = started;
         switch (frame.code()) {
             case ResponseCode.SUCCESS -> {
                 var messages = MessageBodies.messages(frame.body());

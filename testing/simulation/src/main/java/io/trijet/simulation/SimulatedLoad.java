@@ -78,7 +78,7 @@ final class SimulatedLoad {
         if (plan.hasTransactions())
             transactions.add(new SimulatedTransactions(new SimulatedClient(cluster, new NodeId("t0"))));
         // Else nobody can say when a message is due.
-        if (WrongClocks.isTimeKnown(plan))
+        if (WrongClocks.isTimeKnown(plan) && !plan.isLight())
             delayed.add(new DelayedProducer(new SimulatedClient(cluster, new NodeId("d0"))));
         delayed.forEach(DelayedProducer::start);
         producers.forEach(SimulatedProducer::start);
@@ -113,6 +113,13 @@ final class SimulatedLoad {
         pops.finish();
         if (!delayed.isEmpty()) world.runFor(DelayedProducer.LONGEST_NANOS + 2 * RunPlan.SECOND);
         demands.demand("every popped message is done", FINISH_NANOS, pops::areDone);
+        long now = world.nanos();
+        // Their offsets may count messages that were lost.
+        if (plan.faults().contains(Fault.LOST_MAJORITY))
+            demands.demand(
+                    "consumers pull again",
+                    FINISH_NANOS,
+                    () -> consumers.stream().allMatch(one -> one.answeredPullNanos() >= now));
         demands.demand("consumers reach the end", FINISH_NANOS, this::consumersAreAtTheEnd);
         consumers.forEach(SimulatedConsumer::stop);
         demandEnd("consumers finish", consumers);
@@ -136,10 +143,15 @@ final class SimulatedLoad {
                 boolean isIts = consumer.queue().broker().equals(name)
                         && queue.queue().topic().equals(TOPIC)
                         && queue.queue().queueId() == consumer.queue().queueId();
-                if (isIts && consumer.position() < queue.maxOffset()) return false;
+                if (isIts && !isAtEnd(consumer, queue.maxOffset())) return false;
             }
         }
         return true;
+    }
+
+    private boolean isAtEnd(SimulatedConsumer consumer, long end) {
+        return consumer.position() == end
+                || (consumer.position() > end && !plan.faults().contains(Fault.LOST_MAJORITY));
     }
 
     /// Checks what the logs of the stopped members have of delayed and popped messages and of transactions. `starts`

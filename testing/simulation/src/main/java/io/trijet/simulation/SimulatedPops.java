@@ -37,7 +37,9 @@ final class SimulatedPops {
     SimulatedPops(SimulatedCluster cluster, ClientHistory history) {
         this.cluster = cluster;
         this.history = history;
-        machines = areIn(cluster.world()) ? List.of(new NodeId("w0"), new NodeId("w1")) : List.of();
+        machines = areIn(cluster.world()) && !cluster.plan().isLight()
+                ? List.of(new NodeId("w0"), new NodeId("w1"))
+                : List.of();
     }
 
     static boolean areIn(World world) {

@@ -53,6 +53,8 @@ final class SimulationRun {
     private final FaultInjector faults;
     private final SimulatedBackups backups;
     private final SecondCluster second;
+    private final RecoveringOperator rescuer;
+    private final RecoveryWatcher recovered;
     private Optional<RunSummary> summary = Optional.empty();
     private long recoveries;
 
@@ -77,6 +79,8 @@ final class SimulationRun {
                         .toList());
         backups = new SimulatedBackups(cluster, this::violated);
         second = new SecondCluster(cluster, this::violated);
+        rescuer = new RecoveringOperator(cluster);
+        recovered = new RecoveryWatcher(cluster);
     }
 
     static RunResult of(long seed, RunOptions choice) {
@@ -118,6 +122,10 @@ final class SimulationRun {
         new TwoZoneWatcher(cluster, this::violated).start();
         load.start();
         faults.start();
+        if (losesMajority()) {
+            recovered.start();
+            new LostMajority(faults, cluster, rescuer, recovered).start();
+        }
         upgrade.start();
         voterChanges.start();
         addition.start();
@@ -177,6 +185,7 @@ final class SimulationRun {
                 "stopping nodes have stopped",
                 RECOVER_NANOS,
                 () -> cluster.members().stream().noneMatch(SimulatedMember::isLeaving));
+        if (losesMajority()) restoreVoters();
         demands.demand("a leader exists after healing", RECOVER_NANOS, cluster::isLed);
         demands.demand("the upgrade is finished", RECOVER_NANOS, upgrade::isDone);
         addition.finish();
@@ -188,6 +197,18 @@ final class SimulationRun {
         // If data loss was allowed, the topic itself may be lost.
         if (!promise().acknowledgedSurvives()) create("setup again");
         demands.demand("sends are acknowledged again after healing", RECOVER_NANOS, load.isAcknowledgedAgain());
+    }
+
+    private boolean losesMajority() {
+        return plan.faults().contains(Fault.LOST_MAJORITY);
+    }
+
+    /// Recoveries may meet only now, or have been asked for too late.
+    private void restoreVoters() {
+        // Views are up to half a second old, and a last command may be under way.
+        world.runFor(RunPlan.SECOND);
+        rescuer.lookAfter(cluster.members(), recovered::isRestored);
+        demands.demand("all vote again after a forced recovery", RECOVER_NANOS, recovered::isRestored);
     }
 
     /// The load ends, and replicas become equal.
@@ -212,7 +233,7 @@ final class SimulationRun {
     private void judge() {
         // Most of what is archived is so by now. After a failure nobody asks for a while.
         cluster.theArchive().ifPresent(SimulatedArchive::heal);
-        if (cluster.theArchive().isPresent()) world.runFor(ARCHIVE_NANOS);
+        if (cluster.theArchive().isPresent() && !plan.isLight()) world.runFor(ARCHIVE_NANOS);
         second.check();
         var contents = new FinalContents(cluster);
         contents.pull(load.queues(), demands, this::violated);
@@ -239,6 +260,7 @@ final class SimulationRun {
         var allowance = entitlement.allowance();
         var evidence = new RunEvidence(load.history(), replicas, promise(), allowance, growth);
         violations.addAll(Checks.run(evidence));
+        if (losesMajority()) recovered.check(evidence, this::violated);
         var numbers = RunSummary.of(evidence);
         summary = Optional.of(numbers);
         situations.met(Situation.UNKNOWN_SEND_LANDED, numbers.landed());
@@ -247,7 +269,7 @@ final class SimulationRun {
 
     /// The guarantees of the mode, given the faults that happened (`Guarantee`).
     private Guarantee promise() {
-        if (operator.hasAcceptedLoss()) return Guarantee.COUNTED;
+        if (operator.hasAcceptedLoss() || rescuer.hasAcceptedLoss()) return Guarantee.COUNTED;
         if (plan.flush() == FlushMode.ASYNC && (faults.hasCutPower() || faults.hasBrokenDisk()))
             return Guarantee.COUNTED;
         if (plan.mode() == ReplicationMode.ASYNC && operator.hasPromoted()) return Guarantee.COUNTED;

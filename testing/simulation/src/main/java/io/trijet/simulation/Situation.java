@@ -30,6 +30,12 @@ enum Situation {
     ZONE_DARK(In.RAFT),
     /// What a leader made safe was seen in two zones.
     SAFE_IN_TWO_ZONES(In.RAFT),
+    MAJORITY_LOST(In.RAFT),
+    RECOVERED_BY_FORCE(In.RAFT, ReplicationMetric.FORCED_RECOVERIES),
+    GENERATION_JOINED(In.RAFT, ReplicationMetric.GENERATIONS_JOINED),
+    OFFSET_DISTRUSTED(In.RAFT, BrokerMetric.OFFSETS_DISTRUSTED),
+    /// An acknowledged message was found only in `diverged/`.
+    ACKNOWLEDGED_SET_ASIDE(In.RAFT),
     LINK_CUT(In.REPLICATED),
     ONE_WAY_CUT(In.REPLICATED),
     ISOLATED(In.REPLICATED),

@@ -2,6 +2,7 @@
 package io.trijet.simulation;
 
 import io.trijet.broker.view.NodeView;
+import io.trijet.consensus.Generation;
 import io.trijet.replication.Leadership;
 import io.trijet.simulation.checker.Violation;
 import java.util.ArrayDeque;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
 final class TwoZoneWatcher {
     private static final long LOOK_NANOS = 200 * RunPlan.MILLI;
 
-    private record Lead(String shard, long term) {}
+    private record Lead(String shard, long term, Generation generation) {}
 
     private final SimulatedCluster cluster;
     private final Consumer<Violation> violated;
@@ -57,7 +58,7 @@ final class TwoZoneWatcher {
         if (rounds.size() < 3) return;
         var before = safeEnds(rounds.remove());
         safeEnds(rounds.getFirst()).forEach((lead, safeEnd) -> {
-            if (safeEnd > before.getOrDefault(lead, Long.MAX_VALUE)) check(lead.shard, safeEnd);
+            if (safeEnd > before.getOrDefault(lead, Long.MAX_VALUE)) check(lead, safeEnd);
         });
     }
 
@@ -65,12 +66,19 @@ final class TwoZoneWatcher {
         var ends = new LinkedHashMap<Lead, Long>();
         for (var view : views)
             for (var shard : view.shards())
-                if (shard.replication().leadership() instanceof Leadership.Leading(long term))
-                    ends.put(new Lead(shard.name(), term), shard.replication().safeEnd());
+                if (shard.replication().recovery().isRestored()
+                        && shard.replication().leadership() instanceof Leadership.Leading(long term))
+                    ends.put(
+                            new Lead(
+                                    shard.name(),
+                                    term,
+                                    shard.replication().recovery().generation()),
+                            shard.replication().safeEnd());
         return ends;
     }
 
-    private void check(String shard, long safeEnd) {
+    private void check(Lead lead, long safeEnd) {
+        var shard = lead.shard;
         var zones = new TreeSet<String>();
         for (var view : rounds.getLast()) {
             var own = view.shards().stream()
@@ -78,6 +86,8 @@ final class TwoZoneWatcher {
                     .findFirst();
             // A new shard is not in a view yet, and a replica may have lost its log to damage.
             if (own.isEmpty() || !own.get().replication().trouble().isEmpty()) return;
+            // A forced recovery may have cut it since.
+            if (!own.get().replication().recovery().generation().equals(lead.generation)) return;
             if (own.get().replication().persistedEnd() >= safeEnd)
                 zones.add(cluster.zones().of(view.self()));
         }

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.Leadership;
 import io.trijet.replication.PromoteOutcome;
+import io.trijet.replication.RecoveryOutcome;
+import io.trijet.replication.RecoveryWish;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.ReplicationView;
 import io.trijet.simulation.checker.Checks;
@@ -231,6 +234,20 @@ final class Scene {
         return SimulatedCluster.leadership(member, SimulatedCluster.SHARD)
                 .filter(Leadership.Leading.class::isInstance)
                 .isPresent();
+    }
+
+    RecoveryOutcome recover(SimulatedMember member, String shard, RecoveryWish wish) {
+        return await(
+                "the end of a recovery",
+                done -> member.broker().orElseThrow().recover(shard, wish, (outcome, _) -> done.add(outcome)));
+    }
+
+    /// What a member answers to `caller`.
+    Frame answer(SimulatedClient caller, SimulatedMember member, int code, Fields fields) {
+        var ask = new SimulatedClient.Ask(code, fields, Response.NO_BODY, 3 * RunPlan.SECOND);
+        SimulatedClient.Reply reply = await("an answer to code " + code, done -> caller.ask(member, ask, done::add));
+        if (reply instanceof SimulatedClient.Reply.Answered(var frame)) return frame;
+        throw new AssertionError("code " + code + " at " + member.id() + ": " + reply);
     }
 
     /// Starts a member that was stopped.

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.replication.RecoveryOutcome;
+import io.trijet.replication.RecoveryWish;
+import io.trijet.world.World;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/// An operator who does what `trijet recover` does, again and again, among the nodes that they can reach.
+///
+/// They accept the loss of data whenever a node asks for that, and choose any side where two recoveries have met.
+final class RecoveringOperator {
+    private static final long AGAIN_NANOS = 700 * RunPlan.MILLI;
+
+    private final SimulatedCluster cluster;
+    private final World world;
+    private final RandomGenerator chance;
+    private boolean hasAcceptedLoss;
+
+    RecoveringOperator(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        world = cluster.world();
+        chance = world.random("recovering operator");
+    }
+
+    boolean hasAcceptedLoss() {
+        return hasAcceptedLoss;
+    }
+
+    /// Recovers every shard that has no majority among these, until it `isOver`.
+    void lookAfter(List<SimulatedMember> reached, BooleanSupplier isOver) {
+        if (isOver.getAsBoolean()) return;
+        var serving = reached.stream().filter(SimulatedMember::isServing).toList();
+        if (!serving.isEmpty())
+            for (var shard : cluster.initialShards()) plan(serving.get(chance.nextInt(serving.size())), shard, reached);
+        world.after(AGAIN_NANOS, () -> lookAfter(reached, isOver));
+    }
+
+    private void plan(SimulatedMember asked, String shard, List<SimulatedMember> reached) {
+        ask(
+                asked,
+                shard,
+                new RecoveryWish(true, false, true),
+                plan -> reached.stream()
+                        .filter(member -> plan.founder().equals(Optional.of(member.id())))
+                        .forEach(founder -> world.after(
+                                chance.nextLong(20 * RunPlan.MILLI), () -> carryOut(founder, shard, plan))));
+    }
+
+    /// Its answer may die with the node.
+    private void carryOut(SimulatedMember founder, String shard, RecoveryOutcome plan) {
+        hasAcceptedLoss |= plan.mayLose();
+        ask(founder, shard, new RecoveryWish(false, plan.mayLose(), true), _ -> {});
+    }
+
+    private static void ask(
+            SimulatedMember member, String shard, RecoveryWish wish, Consumer<RecoveryOutcome> outcome) {
+        member.broker().ifPresent(broker -> broker.recover(shard, wish, (found, _) -> outcome.accept(found)));
+    }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.broker.view.NodeView;
+import io.trijet.replication.RecoveryStatus;
+import io.trijet.simulation.checker.RecoveriesKeepTheRest;
+import io.trijet.simulation.checker.RunEvidence;
+import io.trijet.simulation.checker.Violation;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/// Notes when each member has entered which generation, and collects what `RecoveriesKeepTheRest` judges.
+final class RecoveryWatcher {
+    private static final long LOOK_NANOS = 50 * RunPlan.MILLI;
+
+    private record Replica(String node, String shard) {}
+
+    private record Entered(long generationId, long nanos) {}
+
+    private final SimulatedCluster cluster;
+    private final Map<Replica, Entered> entered = new HashMap<>();
+    private final Map<String, Long> furthestStarts = new HashMap<>();
+    private long destroyedNanos = Long.MIN_VALUE;
+
+    RecoveryWatcher(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    void start() {
+        for (var member : cluster.members())
+            if (member.isServing()) member.broker().orElseThrow().look(this::seen);
+        cluster.world().after(LOOK_NANOS, this::start);
+    }
+
+    private void seen(NodeView view) {
+        for (var shard : view.shards()) {
+            var now = new Entered(
+                    shard.replication().recovery().generation().id(),
+                    cluster.world().nanos());
+            entered.merge(
+                    new Replica(view.self().name(), shard.name()),
+                    now,
+                    (before, _) -> before.generationId == now.generationId ? before : now);
+            furthestStarts.merge(shard.name(), shard.replication().start(), Math::max);
+        }
+    }
+
+    void disksDestroyed() {
+        destroyedNanos = cluster.world().nanos();
+    }
+
+    /// True if in every shard all are in sync and vote again, in one generation.
+    boolean isRestored() {
+        return cluster.isWhole()
+                && cluster.initialShards().stream().allMatch(shard -> {
+                    var all = cluster.members().stream()
+                            .flatMap(member -> SimulatedCluster.shard(member, shard).stream())
+                            .map(view -> view.replication().recovery())
+                            .toList();
+                    return all.stream().allMatch(RecoveryStatus::isRestored)
+                            && all.stream()
+                                            .map(RecoveryStatus::generation)
+                                            .distinct()
+                                            .count()
+                                    == 1;
+                });
+    }
+
+    /// Once the members are stopped.
+    void check(RunEvidence evidence, Consumer<Violation> violated) {
+        var diverged = new HashSet<String>();
+        for (var member : cluster.members()) diverged.addAll(LogDump.diverged(member));
+        var fates = new RecoveriesKeepTheRest.Fates(
+                send -> send.span().startedNanos()
+                        > entered.getOrDefault(
+                                        new Replica(send.node(), send.queue().broker()), new Entered(0, Long.MAX_VALUE))
+                                .nanos,
+                send -> diverged.contains(send.id()),
+                send -> send.span().startedNanos() <= destroyedNanos
+                        || send.position()
+                                < furthestStarts.getOrDefault(send.queue().broker(), 0L));
+        long setAside = RecoveriesKeepTheRest.check(evidence, fates, violated);
+        cluster.situations().met(Situation.ACKNOWLEDGED_SET_ASIDE, setAside);
+    }
+}

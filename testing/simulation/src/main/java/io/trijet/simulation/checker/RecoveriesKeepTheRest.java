@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation.checker;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// What holds after forced recoveries, also where they have lost messages:
+///
+/// - What the last generation has acknowledged is in the log, and every group that reads its queue was given it.
+/// - What an earlier one has acknowledged is in the log or in some `diverged/`, unless its disks were destroyed or
+///   retention deleted it.
+public final class RecoveriesKeepTheRest {
+    private RecoveriesKeepTheRest() {}
+
+    /// What is known of sends beyond the logs. One `isOfLast` generation if its node had entered that before.
+    public record Fates(
+            Predicate<ClientCall.Send> isOfLast,
+            Predicate<ClientCall.Send> isDiverged,
+            Predicate<ClientCall.Send> mayBeGone) {}
+
+    /// Returns how many acknowledged messages are only in `diverged/`.
+    public static long check(RunEvidence evidence, Fates fates, Consumer<Violation> violated) {
+        var replica = evidence.anyReplica();
+        var stored = new ReplicaMessages(replica);
+        var given = given(evidence.history());
+        long setAside = 0;
+        for (var send : evidence.history().acknowledged().toList()) {
+            if (send.position() < evidence.servedFrom(send.queue().broker())) continue;
+            boolean isThere = stored.at(send.queue(), send.queueOffset())
+                    .filter(there -> there.id().equals(send.id()))
+                    .isPresent();
+            if (fates.isOfLast.test(send))
+                checkOfLast(send, isThere, given.getOrDefault(send.queue(), Map.of()), violated);
+            else if (!isThere && fates.isDiverged.test(send)) setAside++;
+            else if (!isThere && !fates.mayBeGone.test(send))
+                violated.accept(new Violation("what a recovery cuts is kept", send + " is in no log and no diverged/"));
+        }
+        return setAside;
+    }
+
+    private static void checkOfLast(
+            ClientCall.Send send, boolean isThere, Map<String, Set<String>> given, Consumer<Violation> violated) {
+        if (!isThere) violated.accept(new Violation("acknowledged after a recovery survives", send + " is not there"));
+        given.forEach((group, ids) -> {
+            if (isThere && !ids.contains(send.id()))
+                violated.accept(
+                        new Violation("no consumer skips after a recovery", group + " was never given " + send));
+        });
+    }
+
+    /// Ids of messages by queue and group.
+    private static Map<QueueId, Map<String, Set<String>>> given(ClientHistory history) {
+        var given = new HashMap<QueueId, Map<String, Set<String>>>();
+        history.pulls().forEach(pull -> {
+            var ids = given.computeIfAbsent(pull.queue(), _ -> new TreeMap<>())
+                    .computeIfAbsent(pull.group(), _ -> new HashSet<>());
+            for (var message : pull.messages()) ids.add(message.id());
+        });
+        return given;
+    }
+}
