@@ -44,6 +44,11 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
         return of("trijet.harness.arguments", List.of());
     }
 
+    /// For the operator's commands, which this process has on its own class path.
+    public static NodeCommand ofTools() {
+        return of("trijet.tools.arguments", USUAL);
+    }
+
     /// `usual`: what the JVM is told besides where no file is named.
     private static NodeCommand of(String property, List<String> usual) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java");

@@ -14,7 +14,8 @@ final class NodeFile {
 
     private NodeFile() {}
 
-    /// `members`: as this node reaches them. What `own` says replaces what everyone has, or comes last.
+    /// `members`: as this node reaches them. What `own` says replaces what everyone has, or comes last; a key such as
+    /// `zone@n2` is for that node only.
     static String text(
             ClusterPlan plan, NodePlan node, String members, ClusterDirectory.Keys keys, Map<String, String> own) {
         var settings = new LinkedHashMap<String, Object>();
@@ -37,7 +38,12 @@ final class NodeFile {
         settings.put("namesrv-listen", node.namesrvAddress());
         settings.put("grpc-listen", node.grpcAddress());
         settings.put("http-listen", node.httpAddress());
-        settings.putAll(own);
+        own.forEach((key, value) -> {
+            if (!key.contains("@")) settings.put(key, value);
+        });
+        own.forEach((key, value) -> {
+            if (key.endsWith("@" + node.name())) settings.put(key.substring(0, key.indexOf('@')), value);
+        });
         var text = new StringBuilder("# Written by the lab at each start: changes are lost.\n");
         settings.forEach((key, value) -> text.append(key + " = " + value + "\n"));
         return text.toString();

@@ -54,7 +54,8 @@ public final class FailoverCommand implements Callable<Integer> {
             paramLabel = "FAULT",
             description = {
                 "kill (kill -9), pause (SIGSTOP), rolling (all nodes restarted one by one), late (it answers the",
-                "other nodes 100 ms late), or late-fsync (its fsync takes 100 ms more; needs root and strace)"
+                "other nodes 100 ms late), late-fsync (its fsync takes 100 ms more; needs root and strace),",
+                "one-of-three-zones (it goes dark), or larger-of-two-zones (it goes dark, and trijet recover follows)"
             })
     private FailoverFault fault = FailoverFault.KILL;
 
@@ -144,6 +145,7 @@ public final class FailoverCommand implements Callable<Integer> {
             var directory = TemporaryCluster.place(below, "trijet-failover-");
             var keys = new HashMap<>(files.security().settings());
             keys.putAll(entrance.settings());
+            keys.putAll(fault.settings());
             var setup =
                     new Trial.Setup(shape, directory, keys, fault == FailoverFault.LATE, NodeCommand.ofThisProcess());
             results = Trial.run(
@@ -190,6 +192,8 @@ public final class FailoverCommand implements Callable<Integer> {
         if (sendPauseMillis < 0 || clientsPauseMillis < 0 || pauseSeconds < 1 || observeSeconds < 1)
             throw new IllegalArgumentException(
                     "--send-pause and --clients-pause are at least 0, --pause-seconds and --observe-seconds at least 1");
+        if (!fault.settings().isEmpty() && nodes != 3)
+            throw new IllegalArgumentException("--fault " + fault + " needs --nodes 3");
         if (restart && fault != FailoverFault.KILL)
             throw new IllegalArgumentException("--restart belongs to --fault kill");
         if (watchdog && fault != FailoverFault.PAUSE)

@@ -2,6 +2,7 @@
 package io.trijet.harness.failover;
 
 import java.util.Locale;
+import java.util.Map;
 
 /// What `trijet failover --fault` does, as steps of a trial.
 enum FailoverFault {
@@ -9,7 +10,9 @@ enum FailoverFault {
     PAUSE("pause busiest"),
     LATE("late busiest, hold 2"),
     LATE_FSYNC("late-fsync busiest, hold 2"),
-    ROLLING("roll, hold 4");
+    ROLLING("roll, hold 4"),
+    ONE_OF_THREE_ZONES("dark busiest"),
+    LARGER_OF_TWO_ZONES("dark larger zone, recover");
 
     private final String steps;
 
@@ -19,6 +22,15 @@ enum FailoverFault {
 
     String steps() {
         return steps;
+    }
+
+    /// Keys of the nodes' configurations that it needs.
+    Map<String, String> settings() {
+        return switch (this) {
+            case KILL, PAUSE, LATE, LATE_FSYNC, ROLLING -> Map.of();
+            case ONE_OF_THREE_ZONES -> Map.of("ack-zones", "2", "zone@n0", "a", "zone@n1", "b", "zone@n2", "c");
+            case LARGER_OF_TWO_ZONES -> Map.of("ack-zones", "2", "zone@n0", "a", "zone@n1", "a", "zone@n2", "b");
+        };
     }
 
     /// The node goes on, slowly.

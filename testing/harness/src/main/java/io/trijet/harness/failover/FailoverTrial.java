@@ -143,7 +143,8 @@ final class FailoverTrial {
                             ? "nobody led a group when the fault was due"
                             : "the fault did not bite: " + name + " went on");
         }
-        var live = cluster.plan().others(fault.node()).stream()
+        var live = cluster.plan().nodes().stream()
+                .filter(node -> !fault.nodes().contains(node))
                 .map(NodePlan::brokerAddress)
                 .toList();
         try (var probes = LeaderProbes.start(PROBE_TOPIC, groups, live)) {

@@ -11,6 +11,7 @@ import java.util.Set;
 public enum FaultKind {
     KILL("kill -9, started again when healed"),
     PAUSE("SIGSTOP until healed"),
+    DARK("silent as without power: SIGSTOP, and killed and started again when healed"),
     STORM("kill -9 and started again at once, five times in a row"),
     STARVE("runs 10 ms in each 100 ms, as with a tenth of a core"),
     BUSY("30 processes that compute without a break beside the nodes"),

@@ -90,6 +90,8 @@ public final class FaultScene implements AutoCloseable {
     public List<NodePlan> pick(FaultTarget target, Map<String, Long> acknowledged) throws InterruptedException {
         if (target == FaultTarget.BUSIEST) return List.of(busiest(acknowledged));
         if (target == FaultTarget.ALL) return cluster.plan().nodes();
+        if (target == FaultTarget.LARGER_ZONE)
+            return cluster.plan().others(cluster.plan().nodes().getLast());
         var leader = leader();
         if (target == FaultTarget.LEADER) return List.of(leader);
         var others = cluster.plan().others(leader);

@@ -9,6 +9,8 @@ public enum FaultTarget {
     FOLLOWER,
     OTHER_FOLLOWER,
     ALL,
+    /// All but the last node.
+    LARGER_ZONE,
     /// The leader of the broker name that has acknowledged most.
     BUSIEST;
 

@@ -22,13 +22,14 @@ public record Injection(Check hasBitten, Work heal) {
         void run() throws ClusterException, IOException, InterruptedException;
     }
 
-    /// Does it. `nodes`: one, or for `KILL`, `PAUSE` and `QUOTA` several.
+    /// Does it. `nodes`: one, or for `KILL`, `PAUSE`, `DARK` and `QUOTA` several.
     public static Injection inject(FaultScene stage, FaultKind kind, List<NodePlan> nodes)
             throws ClusterException, IOException, InterruptedException {
         var node = nodes.getFirst();
         return switch (kind) {
             case KILL -> ProcessFaults.kill(stage, nodes);
             case PAUSE -> ProcessFaults.pause(stage, nodes);
+            case DARK -> ProcessFaults.dark(stage, nodes);
             case STORM -> ProcessFaults.storm(stage, node);
             case STARVE -> ProcessFaults.starve(stage, node, 10);
             case BUSY -> ProcessFaults.busyNeighbours(stage);

@@ -64,6 +64,12 @@ final class ProcessFaults {
                 });
     }
 
+    /// A machine without power closes no connection, and comes back with a new process.
+    static Injection dark(FaultScene stage, List<NodePlan> nodes) throws ClusterException, InterruptedException {
+        return new Injection(
+                pause(stage, nodes).hasBitten(), () -> kill(stage, nodes).heal().run());
+    }
+
     private static boolean isStopped(FaultScene stage, NodePlan node) throws IOException {
         var process = stage.process(node);
         return process.isAlive() && ProcessUsage.isStopped(process.pid());

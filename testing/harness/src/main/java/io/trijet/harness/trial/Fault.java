@@ -40,6 +40,10 @@ public final class Fault {
         return nodes.getFirst();
     }
 
+    public List<NodePlan> nodes() {
+        return nodes;
+    }
+
     public SortedMap<String, Long> led() {
         return led;
     }

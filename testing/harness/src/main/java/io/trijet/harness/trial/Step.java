@@ -26,6 +26,9 @@ public sealed interface Step {
     /// last.
     record Promote() implements Step {}
 
+    /// An operator runs `trijet recover`, and accepts no loss.
+    record Recover() implements Step {}
+
     /// Undoes all that is broken, the last first.
     record Heal() implements Step {}
 
@@ -51,6 +54,7 @@ public sealed interface Step {
             case "endure" -> new Step.Endure(Duration.ofSeconds(Long.parseLong(words[1])));
             case "found" -> new Step.Found();
             case "promote" -> new Step.Promote();
+            case "recover" -> new Step.Recover();
             case "heal" -> new Step.Heal();
             case "settle" -> new Step.Settle();
             case "roll" -> new Step.Roll();

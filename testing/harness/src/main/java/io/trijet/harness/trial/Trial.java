@@ -8,6 +8,7 @@ import io.trijet.harness.cluster.NodeCommand;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.cluster.PeerAddresses;
 import io.trijet.harness.cluster.RestartableNodes;
+import io.trijet.harness.cluster.ShortProcess;
 import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.harness.evidence.Acknowledged;
 import io.trijet.harness.evidence.Proof;
@@ -38,6 +39,7 @@ import java.util.function.Consumer;
 /// what they measure meanwhile. One thread.
 public final class Trial {
     private static final Duration CREATES_WITHIN = Duration.ofSeconds(45);
+    private static final String TOOLS = "io.trijet.tools.Main";
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final FaultScene scene;
@@ -155,6 +157,7 @@ public final class Trial {
             case Step.Promote _ -> {
                 if (!injected.isEmpty()) scene.promoteAnother(last().node());
             }
+            case Step.Recover _ -> recover();
             case Step.Heal _ -> heal();
             case Step.Settle _ -> {
                 scene.settle();
@@ -174,14 +177,20 @@ public final class Trial {
     private void inject(FaultKind kind, FaultTarget target) throws ClusterException, IOException, InterruptedException {
         var nodes = scene.pick(target, load.map(SendingApplication::byGroup).orElse(Map.of()));
         if (kind.mayEndNode()) scene.allowToEnd(nodes);
-        var led = cluster().leaders().ledBy(nodes);
+        // Without a majority every broker name stops, whoever leads it.
+        var led = cluster().leaders().ledBy(target == FaultTarget.LARGER_ZONE ? plan().nodes() : nodes);
         var what = kind + " " + target + " ("
                 + String.join(", ", nodes.stream().map(NodePlan::name).toList()) + ")";
         log.note(what);
         long began = System.nanoTime();
         var injection = Injection.inject(scene, kind, nodes);
         // SIGSTOP is sent by a process of its own, which takes a while to start.
-        var fault = new Fault(what, nodes, led, injection, kind == FaultKind.PAUSE ? System.nanoTime() : began);
+        var fault = new Fault(
+                what,
+                nodes,
+                led,
+                injection,
+                kind == FaultKind.PAUSE || kind == FaultKind.DARK ? System.nanoTime() : began);
         injected.add(fault);
         active.add(fault);
     }
@@ -193,6 +202,16 @@ public final class Trial {
             for (var node : plan().nodes()) if (cluster().process(node).wasPutDown()) scene.start(node);
             Thread.sleep(Duration.ofNanos(Math.min(left, POLL.toNanos())));
         }
+    }
+
+    /// In a process of its own, whose start an operator waits for too.
+    private void recover() throws IOException, InterruptedException {
+        log.note("operator: trijet recover");
+        long began = System.nanoTime();
+        var line = NodeCommand.ofTools().program(TOOLS, List.of("recover", "--node-urls", plan().nodeUrls()));
+        ShortProcess.require(line.toArray(String[]::new));
+        log.note(
+                "recovered after " + Duration.ofNanos(System.nanoTime() - began).toMillis() + " ms");
     }
 
     private void heal() throws ClusterException, IOException, InterruptedException {

@@ -25,6 +25,7 @@ public final class ClusterSetup {
     private Path directory = TemporaryCluster.place(Path.of(System.getProperty("java.io.tmpdir")), "trijet-test-");
     private NodeCommand command = Programs.node();
     private List<String> hosts = List.of();
+    private PeerAddresses ways = PeerAddresses.direct();
     private boolean hasSparePorts;
 
     ClusterSetup(ClusterMode mode, int nodes) {
@@ -68,6 +69,12 @@ public final class ClusterSetup {
         return this;
     }
 
+    /// Members reach each other by these addresses.
+    public ClusterSetup through(PeerAddresses addresses) {
+        ways = addresses;
+        return this;
+    }
+
     /// Each node has ports for nine broker names more.
     public ClusterSetup growing() {
         hasSparePorts = true;
@@ -76,7 +83,7 @@ public final class ClusterSetup {
 
     /// Formats the nodes, and starts none.
     public TestCluster format() throws Exception {
-        var wish = new TemporaryCluster.Wish(shape, directory, PeerAddresses.direct(), settings, hosts);
+        var wish = new TemporaryCluster.Wish(shape, directory, ways, settings, hosts);
         var spare =
                 hasSparePorts ? Optional.of(PortPlan.startingAt(TestCluster.freeBlock())) : Optional.<PortPlan>empty();
         return new TestCluster(TemporaryCluster.formatted(wish, command), spare);

@@ -4,10 +4,17 @@ package io.trijet.integration.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.api.answer.NodeAccount.GroupAccount;
+import io.trijet.harness.workload.SendingApplication;
+import io.trijet.integration.cluster.ClusterSetup;
 import io.trijet.integration.cluster.TestCluster;
+import io.trijet.integration.traffic.Sends;
 import io.trijet.integration.tree.SourceTree;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +23,19 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 final class ZonesPageTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
+
+    private static List<String> blocks() throws IOException {
+        var blocks = BLOCK.matcher(Files.readString(SourceTree.root().resolve("docs/zones.md")))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
+        assertThat(blocks).hasSize(5);
+        return blocks;
+    }
+
+    private static ClusterSetup inTwoZones() {
+        return TestCluster.raft().with(Map.of("ack-zones", "2", "zone", "east", "zone@n2", "west"));
+    }
 
     /// What each command prints, all of which must end with 0.
     private static String type(TestCluster cluster, String block) throws Exception {
@@ -30,16 +50,8 @@ final class ZonesPageTest {
 
     @Test
     void the_larger_zone_goes_on_alone_after_one_command_and_goes_back_to_two() throws Exception {
-        var blocks = BLOCK.matcher(Files.readString(SourceTree.root().resolve("docs/zones.md")))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
-        assertThat(blocks).hasSize(3);
-        try (var cluster =
-                TestCluster.raft().with("ack-zones", "2").with("zone", "east").format()) {
-            var small = cluster.node("n2").configFile();
-            Files.writeString(small, Files.readString(small).replace("zone = east", "zone = west"));
-            cluster.bringBack();
+        var blocks = blocks();
+        try (var cluster = inTwoZones().start()) {
             cluster.createTopic("drill", 1);
             assertThat(type(cluster, blocks.get(0)))
                     .contains(
@@ -60,6 +72,36 @@ final class ZonesPageTest {
             assertThat(type(cluster, blocks.get(2)))
                     .contains("n0, n1, n2: an acknowledgement needs two zones", "acknowledged 1");
             assertThat(cluster.trijet("status")).doesNotContain("relaxed");
+        }
+    }
+
+    @Test
+    void the_smaller_zone_goes_on_alone_after_one_command_and_loses_nothing() throws Exception {
+        var blocks = blocks();
+        try (var cluster = inTwoZones().start()) {
+            cluster.createTopic("drill", 1);
+            cluster.createTopic("orders", 1);
+            assertThat(cluster.trijet("recover")).startsWith("77 ").contains("every broker name has a leader");
+            try (var traffic = cluster.send(
+                    "orders", new SendingApplication.Pace(2, Duration.ofMillis(5), OptionalInt.of(1_000)))) {
+                Sends.awaitFromEach(traffic, cluster.plan().groups());
+                for (var node : List.of("n0", "n1")) cluster.kill(node);
+
+                assertThat(type(cluster, blocks.get(3)))
+                        .contains(
+                                "n2 would lead, and nothing is lost", "broker-a was recovered by n2", "acknowledged 1");
+                Sends.awaitMore(traffic, cluster.plan().groups());
+                assertThat(cluster.trijet("status")).contains("was recovered by force");
+
+                cluster.wipe("n0");
+                for (var node : List.of("n0", "n1")) cluster.launch(node);
+                assertThat(type(cluster, blocks.get(4))).contains("acknowledged 1");
+                traffic.stop();
+                assertThat(cluster.trijet("status"))
+                        .contains("zone east must not fail now")
+                        .doesNotContain("was recovered by force");
+                cluster.requireSound("orders", traffic.acknowledged());
+            }
         }
     }
 

@@ -24,6 +24,7 @@ public final class RandomScenario {
     private static final int LONGEST_MILLIS = 9_000;
     private static final List<FaultKind> KINDS = Arrays.stream(FaultKind.values())
             .filter(kind -> !kind.isOfAll()
+                    && kind != FaultKind.DARK
                     && kind != FaultKind.LATE
                     && kind != FaultKind.LATE_FSYNC
                     && kind != FaultKind.FULL_DISK

@@ -29,8 +29,14 @@ public record Scenario(String name, String expected, Set<ClusterMode> modes, Lis
         return steps.stream().flatMap(step -> switch (step) {
             case Step.Inject inject -> Stream.of(inject.kind());
             case Step.Repeat repeat -> faults(repeat.steps());
-            case Step.Hold _, Step.Endure _, Step.Found _, Step.Promote _, Step.Heal _, Step.Settle _, Step.Roll _ ->
-                Stream.empty();
+            case Step.Hold _,
+                    Step.Endure _,
+                    Step.Found _,
+                    Step.Promote _,
+                    Step.Recover _,
+                    Step.Heal _,
+                    Step.Settle _,
+                    Step.Roll _ -> Stream.empty();
         });
     }
 

@@ -44,7 +44,13 @@ final class ScenariosTest {
                     }
                     case Step.Heal _ -> broken.clear();
                     case Step.Settle _ -> isSettled = broken.isEmpty();
-                    case Step.Hold _, Step.Endure _, Step.Found _, Step.Promote _, Step.Roll _, Step.Repeat _ -> {}
+                    case Step.Hold _,
+                            Step.Endure _,
+                            Step.Found _,
+                            Step.Promote _,
+                            Step.Recover _,
+                            Step.Roll _,
+                            Step.Repeat _ -> {}
                 }
             }
             assertThat(broken).isEmpty();
