@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 /// One backend checks whether nodes take clients, and ends the connections of one that hangs. One for each broker name
 /// finds its leader, and ends no connection: a former leader forwards requests until its clients have moved.
 ///
+/// While no node takes clients, a new connection waits for one that runs, for 30 s. If it were closed at once, the
+/// remoting client could miss that, and wait out the time-out of a pull.
+///
 /// HAProxy listens at the IP address `bind`, and connects to the nodes from `source`.
 public record HaproxyConfig(List<BalancerTargets> nodes, String bind, Optional<String> source) {
     private static final String HEAD = """
@@ -24,7 +27,7 @@ public record HaproxyConfig(List<BalancerTargets> nodes, String bind, Optional<S
             defaults
                 mode tcp
                 balance leastconn
-                retries 3
+                retries 60
                 option redispatch 1
                 timeout connect 500ms
                 timeout client 1h
@@ -40,6 +43,8 @@ public record HaproxyConfig(List<BalancerTargets> nodes, String bind, Optional<S
         var text = new StringBuilder(HEAD);
         source.ifPresent(address -> text.append("    source " + address + "\n"));
         text.append("\nbackend nodes\n");
+        addChecks(text, "");
+        text.append("\nbackend running\n    option httpchk GET /health/live\n");
         addChecks(text, "");
         var ports = nodes.stream()
                 .flatMap(node -> node.ports().stream())
@@ -109,8 +114,11 @@ public record HaproxyConfig(List<BalancerTargets> nodes, String bind, Optional<S
                 if (!port.brokerName().isEmpty())
                     text.append("    use-server " + name + " if { srv_is_up(" + leaderOf(port.brokerName()) + "/" + name
                             + ") }\n");
-                text.append("    server " + name + " " + own.target() + " track nodes/" + name
-                        + " on-marked-down shutdown-sessions" + (node.proxyProtocol() ? " send-proxy-v2" : "") + "\n");
+                var options =
+                        " on-marked-down shutdown-sessions" + (node.proxyProtocol() ? " send-proxy-v2" : "") + "\n";
+                text.append("    server " + name + " " + own.target() + " track nodes/" + name + options);
+                text.append("    server " + name + ":waited-for " + own.target() + " backup track running/" + name
+                        + options);
             }
         }
     }
