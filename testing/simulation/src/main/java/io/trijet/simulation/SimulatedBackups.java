@@ -139,7 +139,9 @@ final class SimulatedBackups {
     private void rejected(String why) {
         boolean isExpected = (why.contains("retention has deleted")
                         && cluster.plan().keeping().isShort())
-                || (why.contains("in a promotion") && (cluster.plan().mode() != ReplicationMode.RAFT))
+                || (why.contains("in a promotion")
+                        && (cluster.plan().mode() != ReplicationMode.RAFT
+                                || cluster.plan().faults().contains(Fault.LOST_MAJORITY)))
                 || (why.contains("retention has deleted")
                         && cluster.plan().faults().contains(Fault.DISK_FULL));
         if (!isExpected) violated.accept(new Violation("a backup is continued", why));

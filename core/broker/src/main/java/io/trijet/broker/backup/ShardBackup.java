@@ -126,7 +126,8 @@ final class ShardBackup {
     }
 
     private String gaveUpMessages() {
-        return "the cluster gave up messages of " + shard + " that this backup has, in a promotion";
+        return "the cluster gave up messages of " + shard
+                + " that this backup has, in a promotion or a forced recovery";
     }
 
     /// `why` the copy cannot go on. A complete one is kept.
