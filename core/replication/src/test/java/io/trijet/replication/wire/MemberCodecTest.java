@@ -4,6 +4,11 @@ package io.trijet.replication.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.trijet.consensus.Generation;
+import io.trijet.consensus.LogEnd;
+import io.trijet.consensus.MemberSet;
+import io.trijet.consensus.RecoveryRule;
+import io.trijet.consensus.VotingConfiguration;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.storage.LogPoint;
@@ -18,6 +23,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +48,7 @@ final class MemberCodecTest {
                 4000,
                 terms,
                 new Voters(96, List.of("a", "", "c")));
+        var end = new LogEnd(1024, 4096);
         return Stream.of(
                 new MemberMessage.Hello(1024, 99, true, identity, state),
                 new MemberMessage.OpenTerm(2048, true, 1024),
@@ -61,6 +68,21 @@ final class MemberCodecTest {
                 new MemberMessage.Kept(2048, 5, new KeptAnswer.Whole(8192)),
                 new MemberMessage.Kept(2048, 5, new KeptAnswer.Unknown()),
                 new MemberMessage.Unsound(2048, 5, 4096),
+                new MemberMessage.GenerationReport(
+                        2048, new GenerationState(Generation.FIRST.next(2048, -7, 2, end, List.of()), false, 4096, 99)),
+                new MemberMessage.AskStanding(2048, 5),
+                new MemberMessage.Standing(
+                        2048,
+                        5,
+                        new RecoveryRule.Survivor(
+                                1,
+                                end,
+                                4000,
+                                VotingConfiguration.of(MemberSet.of(0, 1, 2), 0),
+                                true,
+                                false,
+                                OptionalInt.of(2),
+                                true)),
                 new MemberMessage.DirectoryReport(
                         2048, Optional.of(new DirectoryState("abc", 3, -9, 2048, 4096)), Optional.empty()));
     }
