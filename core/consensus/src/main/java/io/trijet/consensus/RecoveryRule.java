@@ -56,7 +56,8 @@ public final class RecoveryRule {
         if (founder.isEmpty()) return new Verdict.NoLog();
         boolean hasAll = voters.isPresent()
                 && isSettled(voters.get(), counting)
-                && meetEveryQuorum(counting, voters.get().voters(), zoneOf);
+                && founder.get().counts
+                && isInEveryQuorum(founder.get().member, counting, voters.get().voters(), zoneOf);
         return new Verdict.Possible(founder.get().member, !hasAll);
     }
 
@@ -88,10 +89,11 @@ public final class RecoveryRule {
                         .anyMatch(survivor -> survivor.voters.equals(voters) && survivor.committed >= voters.end());
     }
 
-    /// True if the other voters cannot have committed anything by themselves.
-    private static boolean meetEveryQuorum(List<Survivor> counting, MemberSet voters, IntFunction<String> zoneOf) {
-        var holders = MemberSet.of(counting.stream().mapToInt(Survivor::member));
-        var missing = voters.only(voter -> !holders.contains(voter));
+    /// True if the other voters cannot commit anything without the founder. Other survivors are no proof: after their
+    /// answer they may hear the old leader again, and acknowledge more.
+    private static boolean isInEveryQuorum(
+            int founder, List<Survivor> counting, MemberSet voters, IntFunction<String> zoneOf) {
+        var missing = voters.only(voter -> voter != founder);
         if (!Quorum.isMajority(missing, voters)) return true;
         var missingZones = zones(missing, zoneOf);
         var allZones = zones(voters, zoneOf);

@@ -21,7 +21,7 @@ final class RecoveryExplorerTest {
         "3, false, 1, 1, 0, 1, loses; loses nothing; a tail is cut; voters grow",
         "3, true, 1, 1, 1, 0, known to lose nothing; loses",
         "3, false, 2, 1, 0, 0, rivals; a tail is cut",
-        "5, true, 1, 0, 0, 0, known to lose nothing"
+        "5, true, 1, 0, 0, 0, loses nothing"
     })
     void no_order_of_events_breaks_a_promise(
             int members,
@@ -41,7 +41,7 @@ final class RecoveryExplorerTest {
         "3, false, 2, 0, 0, 1, rivals; voters grow; known to lose nothing",
         "3, false, 2, 0, 1, 0, rivals; a tail is cut",
         "3, true, 1, 1, 1, 1, known to lose nothing; loses; voters grow",
-        "5, true, 1, 1, 0, 0, known to lose nothing; loses; a tail is cut"
+        "5, true, 1, 1, 0, 0, loses nothing; loses; a tail is cut"
     })
     @Tag("long")
     void nor_in_wider_bounds(

@@ -57,10 +57,13 @@ final class LogDump {
             var disk = DataDirectory.shard(
                     member.machine().disk(), member.config().grown().shardNumber(shard));
             for (var tail : LogInspection.diverged(disk)) {
-                if (!tail.isWhole()) continue;
-                var records = RecordReader.verifying(
-                        LogInspection.divergedBytes(disk, tail), tail.from().position());
-                while (records.next()) if (records.kind() == RecordKind.MESSAGES) addIds(records.payload(), ids);
+                try {
+                    var records = RecordReader.verifying(
+                            LogInspection.divergedBytes(disk, tail), tail.from().position());
+                    while (records.next()) if (records.kind() == RecordKind.MESSAGES) addIds(records.payload(), ids);
+                } catch (IOException _) {
+                    // A crash tore it before the log was cut. The next start wrote another.
+                }
             }
             return shard;
         });

@@ -128,6 +128,23 @@ final class ForcedRecoveryTest {
         scene.judge(Guarantee.KEPT);
     }
 
+    /// The other survivor may hear the old leader again between its answer and the founding.
+    @Test
+    void two_survivors_of_the_smaller_zone_cannot_know_that_they_lose_nothing() {
+        var scene = Scene.inZones(5, new ZoneLayout(2, true, false));
+        scene.sendAcknowledged(5);
+        scene.untilEqual();
+        lose(scene, 0, 2, 4);
+
+        var plan = scene.recover(scene.member(1), SHARD, RecoveryWish.WITHOUT_LOSS);
+        assertThat(plan.verdict()).isEqualTo(RecoveryOutcome.Verdict.POSSIBLE);
+        assertThat(plan.mayLose()).isTrue();
+
+        recover(scene, 1, RecoveryWish.ACCEPT_DATA_LOSS);
+        restore(scene);
+        scene.judge(Guarantee.KEPT);
+    }
+
     @Test
     void nodes_with_new_disks_are_no_majority_and_get_their_copies_from_the_survivor() {
         var scene = Scene.of(ReplicationMode.RAFT, 3);

@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,15 +32,24 @@ record MessageExport(String brokerName, long from, PrintStream to) {
         });
     }
 
-    /// Prints the messages of the cut tails in `diverged/`.
+    /// Prints the messages of the cut tails in `diverged/`. Throws in the end if a file cannot be read.
     void printDiverged(Disk shard) throws IOException {
+        var unread = new ArrayList<String>();
         for (var tail : LogInspection.diverged(shard)) {
-            var records = RecordReader.verifying(
-                    LogInspection.divergedBytes(shard, tail), tail.from().position());
-            while (records.next())
-                if (records.kind() == RecordKind.MESSAGES && records.position() >= from)
-                    print(records.position(), records.payload());
+            try {
+                var records = RecordReader.verifying(
+                        LogInspection.divergedBytes(shard, tail), tail.from().position());
+                while (records.next())
+                    if (records.kind() == RecordKind.MESSAGES && records.position() >= from)
+                        print(records.position(), records.payload());
+            } catch (IOException e) {
+                unread.add(String.valueOf(e.getMessage()));
+            }
         }
+        if (!unread.isEmpty())
+            throw new IOException(
+                    String.join("; ", unread)
+                            + ". All others were printed. If a crash tore a file while it was written, the next one of that position has its messages");
     }
 
     /// `position` is that of the record that holds the messages, where a log can be cut.

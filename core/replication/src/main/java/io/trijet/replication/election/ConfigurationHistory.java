@@ -179,8 +179,9 @@ public final class ConfigurationHistory {
             var told = found.names().get(number);
             // Nobody else is ever given the number of one that has left.
             if (!name.isEmpty() && !told.isEmpty() && !name.equals(told))
-                throw new IOException("the cluster numbers its members " + found.names() + ", and this node " + own
-                        + ": write 'members' in the order that the other nodes have");
+                throw new IOException(
+                        "the cluster numbers its members " + found.names() + ", and this node " + own
+                                + ": write 'members' in the order that the other nodes have. If nodes were added on both sides of a forced recovery, give this one a new data directory");
         }
         return found;
     }

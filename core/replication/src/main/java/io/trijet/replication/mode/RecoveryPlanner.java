@@ -34,7 +34,7 @@ record RecoveryPlanner(
             case RecoveryRule.Verdict.Possible(int number, boolean mayLose) -> {
                 var founder = member.membership.member(number).orElseThrow();
                 var why = mayLose
-                        ? "the other replicas may have acknowledged messages that " + founder + " lacks"
+                        ? "the other replicas can acknowledge messages without " + founder + ", which it may lack"
                         : founder + " has every acknowledged message, as far as the nodes that answer can know";
                 yield new RecoveryOutcome(
                         RecoveryOutcome.Verdict.POSSIBLE, why, Optional.of(founder), mayLose, generation, replicas());
