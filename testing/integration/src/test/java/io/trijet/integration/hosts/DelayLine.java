@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /// A distance between two hosts, for kernels without `netem`: listens on one host, and passes each connection on to an
 /// address, with every byte late by the same time in both directions. Its threads live on that host, so a cut of the
@@ -27,7 +27,11 @@ public final class DelayLine implements AutoCloseable {
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
     /// No bytes: the connection has ended.
-    private record Piece(ByteBuffer bytes, long dueNanos) {}
+    private record Piece(ByteBuffer bytes, long dueNanos) {
+        void awaitDue() {
+            for (long left; (left = dueNanos - System.nanoTime()) > 0; ) LockSupport.parkNanos(left);
+        }
+    }
 
     private interface Work {
         void run() throws IOException, InterruptedException;
@@ -67,7 +71,7 @@ public final class DelayLine implements AutoCloseable {
         var pieces = new LinkedBlockingQueue<Piece>();
         var writer = inThread(to, () -> {
             for (var piece = pieces.take(); piece.bytes.hasRemaining(); piece = pieces.take()) {
-                TimeUnit.NANOSECONDS.sleep(piece.dueNanos - System.nanoTime());
+                piece.awaitDue();
                 Channels.newChannel(to.getOutputStream()).write(piece.bytes);
             }
         });
