@@ -64,7 +64,7 @@ public final class LogCommand {
                 names = {"--broker-number", "--group"},
                 paramLabel = "NUMBER",
                 defaultValue = "0",
-                description = "Number of the broker name, from 0.")
+                description = "Number of the broker name, from 0 (default: 0).")
         private int shard;
 
         private Place place() throws ConfigException, IOException {
@@ -138,6 +138,10 @@ public final class LogCommand {
         var export = new MessageExport(brokerName, from, System.out);
         if (isDiverged) {
             export.printDiverged(place.shard());
+            for (int number = 0; number < shards.size(); number++)
+                if (number != which.shard && hasDiverged(place, number))
+                    System.err.println(
+                            "trijet: " + shards.get(number) + " has cut tails too: --broker-number " + number);
             return Exit.DONE;
         }
         var report = export.print(place.shard(), place.identity().segmentBytes());
@@ -316,5 +320,10 @@ public final class LogCommand {
 
     private static String checksum(int crc) {
         return String.format("%08x", crc);
+    }
+
+    private static boolean hasDiverged(Place place, int number) throws IOException {
+        return !LogInspection.diverged(DataDirectory.shard(place.root(), number))
+                .isEmpty();
     }
 }

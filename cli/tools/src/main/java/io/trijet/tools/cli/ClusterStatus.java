@@ -310,7 +310,7 @@ record ClusterStatus(
 
     private static String sentence(Group group) {
         var standing = group.leader().isEmpty()
-                ? "nobody leads: sends wait, reads go on; " + howToLead(group)
+                ? "nobody leads: sends wait, and reads go on at nodes that take clients; " + howToLead(group)
                 : group.leader() + " leads in term " + group.term();
         return group.group() + " (" + group.mode() + "): " + standing + ", safe up to " + group.safeEnd() + " of "
                 + group.end();

@@ -85,6 +85,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             consumer.start();
             long seen = readAll(consumer).count();
             context.output.tell("read " + seen + " messages");
+            if (count == 0 || seen < count) warnOfLeaderless(nameServers);
             return count > 0 && seen < count ? ExitCode.NO : ExitCode.DONE;
         } catch (MQClientException | IllegalStateException e) {
             throw new Failure(
@@ -92,6 +93,13 @@ public final class ConsumeCommand implements Callable<Integer> {
         } finally {
             consumer.shutdown();
         }
+    }
+
+    /// That nothing came does not mean that nothing waits.
+    private void warnOfLeaderless(String nameServers) throws Failure {
+        var leaderless = Connections.admin(nameServers).leaderless();
+        if (!leaderless.isEmpty())
+            context.output.tell("warning: nobody leads " + String.join(", ", leaderless) + ", so more may wait");
     }
 
     /// Those that take a connection now. At its start the client asks one at random, and gives up if that is down.

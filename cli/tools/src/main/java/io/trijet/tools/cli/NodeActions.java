@@ -57,8 +57,9 @@ public final class NodeActions {
                 .filter(group -> group.leader().equals(node))
                 .map(ClusterStatus.Group::group)
                 .toList();
-        context.output.tell("draining " + node + ": it leads nothing any more, and clients have " + linger
-                + " s to turn to the others ...");
+        context.output.tell(
+                "draining " + node + ": it transfers its leads to nodes that can take them, and clients have " + linger
+                        + " s to turn to the others ...");
         try (var api = nodes.api(node)) {
             api.post("/v1/drain", Map.of("lingerMillis", linger * 1_000), PATIENCE.plusSeconds(linger));
         }

@@ -62,7 +62,12 @@ public final class RecoverCommand implements Callable<Integer> {
         var due = plans.stream().filter(plan -> plan.verdict().equals(POSSIBLE)).toList();
         if (isDryRun) return context.done(plans, RecoveryText.plan(plans));
         context.output.tell(RecoveryText.plan(plans));
-        requireAllowed(plans, due);
+        try {
+            requireAllowed(plans, due);
+        } catch (Failure refusal) {
+            if (context.output.isJson()) context.done(plans, "");
+            throw refusal;
+        }
         var results = new ArrayList<>(plans);
         for (var founder :
                 due.stream().map(RecoveryAnswer.RecoveryRow::founder).distinct().toList()) {
@@ -82,9 +87,16 @@ public final class RecoverCommand implements Callable<Integer> {
     private List<RecoveryAnswer> survey() throws Failure, InterruptedException {
         var answers = new ArrayList<RecoveryAnswer>();
         var refusal = Optional.<Failure>empty();
-        for (var answer : context.nodes().answers())
+        var asked = context.nodes().answers();
+        for (var answer : asked)
             if (answer.replication().isPresent())
                 urls.put(answer.node().node(), answer.node().http());
+        var known = asked.stream().map(answer -> answer.node().node()).toList();
+        if (keep.isPresent() && !known.contains(keep.get()))
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "no node " + keep.get() + " is known here",
+                    "those known are " + String.join(", ", known));
         for (var node : keep.map(List::of).orElse(List.copyOf(urls.keySet()))) {
             try {
                 answers.add(plan(node));

@@ -3,6 +3,7 @@ package io.trijet.broker.backup;
 
 import io.trijet.broker.backup.ClusterSource.Extent;
 import io.trijet.broker.backup.ClusterSource.State;
+import io.trijet.consensus.Generation;
 import io.trijet.shard.state.StateSnapshot;
 import io.trijet.storage.index.TopicStarts;
 import io.trijet.storage.kept.KeptBackup;
@@ -87,13 +88,23 @@ final class ShardBackup {
     private long continueLog(long least) throws BackupRejectedException, IOException {
         var confirmed = source.confirmedEnd(shard);
         isConfirmed = confirmed.isPresent();
-        var extent = source.extent(shard, log.last().position());
+        var extent = extent(confirmed);
         if (!extent.isContinuing(log.last())) {
             beginAnew(extent, gaveUpMessages());
             kept.clear();
         }
         copyLog(extent, Math.max(least, Math.max(extent.safeEnd(), confirmed.orElse(0))));
         return Math.max(log.startPoint().position(), extent.start().position());
+    }
+
+    /// After a forced recovery the log may be shorter than this backup: then no node will ever have its end.
+    private Extent extent(OptionalLong confirmed) throws IOException {
+        var last = log.last();
+        if (confirmed.isPresent() && confirmed.getAsLong() < last.position()) {
+            var shorter = source.extent(shard, confirmed.getAsLong());
+            if (shorter.termBefore() / Generation.TERMS > last.term() / Generation.TERMS) return shorter;
+        }
+        return source.extent(shard, last.position());
     }
 
     private void copyLog(Extent extent, long end) throws BackupRejectedException, IOException {

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.api.answer.NodeAccount.GroupAccount;
 import io.trijet.harness.workload.SendingApplication;
 import io.trijet.integration.cluster.ClusterSetup;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
 import io.trijet.integration.tree.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The drill of `docs/zones.md`, with its commands as they stand there: n0 and n1 are in one zone, n2 in another.
 @Tag("long")
@@ -73,6 +76,57 @@ final class ZonesPageTest {
                     .contains("n0, n1, n2: an acknowledgement needs two zones", "acknowledged 1");
             assertThat(cluster.trijet("status")).doesNotContain("relaxed");
         }
+    }
+
+    @Test
+    void after_a_recovery_that_loses_messages_no_command_hides_that(@TempDir Path directory) throws Exception {
+        try (var cluster = TestCluster.raft().start()) {
+            cluster.createTopic("drill", 1);
+            assertThat(cluster.trijet("send", "--topic", "drill", "--count", "3"))
+                    .startsWith("0 ");
+            cluster.kill("n2");
+            for (var node : List.of("n0", "n1")) cluster.awaitDown(node, "n2");
+            assertThat(cluster.trijet("send", "--topic", "drill", "--count", "90"))
+                    .startsWith("0 ");
+            assertThat(backup(cluster, "n0", directory)).startsWith("0 ");
+            for (var node : List.of("n0", "n1")) cluster.kill(node);
+            cluster.launch("n2");
+            TestCluster.await("a refusal that programs can read")
+                    .untilAsserted(() -> assertThat(cluster.trijet("recover", "-o", "json"))
+                            .startsWith("77 ")
+                            .containsPattern("\"mayLose\" ?: ?true"));
+            assertThat(cluster.trijet("recover", "--keep", "n9")).startsWith("2 ");
+
+            assertThat(cluster.trijet("recover", "--broker-name", "broker-b", "--accept-data-loss"))
+                    .startsWith("0 ");
+            TestCluster.await("a warning")
+                    .untilAsserted(() -> assertThat(cluster.trijet("consume", "--topic", "drill", "--idle", "1"))
+                            .contains("nobody leads broker-a, broker-c"));
+
+            for (var node : List.of("n0", "n1")) cluster.launch(node);
+            assertThat(cluster.trijet("status", "--watch", "--exit-when-healthy"))
+                    .startsWith("0 ");
+            assertThat(backup(cluster, "n2", directory))
+                    .startsWith("78 ")
+                    .contains("forced recovery", "empty directory");
+            cluster.kill("n0");
+            assertThat(Programs.run(Programs.line(
+                            "server",
+                            "log",
+                            "messages",
+                            cluster.node("n0").data().toString(),
+                            "--diverged")))
+                    .contains("broker-b has cut tails too: --broker-number 1");
+        }
+    }
+
+    private static String backup(TestCluster cluster, String node, Path directory) throws Exception {
+        return Programs.run(Programs.line(
+                "server",
+                "backup",
+                directory.toString(),
+                "-c",
+                cluster.node(node).configFile().toString()));
     }
 
     @Test
