@@ -6,7 +6,9 @@ import io.trijet.api.answer.NodeAccount.GroupAccount;
 import io.trijet.harness.cluster.ClusterPlan;
 import io.trijet.harness.cluster.NodeApiClient;
 import io.trijet.harness.cluster.NodePlan;
+import io.trijet.harness.rounds.Polling;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,10 +25,32 @@ public record Proof(
         long duplicated,
         long outOfOrder,
         @Nullable Boolean replicasIdentical) {
+    private static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(20);
+
     public static Proof of(ClusterPlan plan, NodeApiClient http, String topic, List<Acknowledged> acknowledged)
             throws IOException, InterruptedException {
+        awaitCaughtUp(plan, http);
         var replicas = plan.nodes().stream().map(ReadBack.Replica::of).toList();
         return of(replicas, topic, acknowledged, areIdentical(plan, http));
+    }
+
+    /// A follower that is in sync may still be a round trip behind. One that does not catch up is judged as it is.
+    private static void awaitCaughtUp(ClusterPlan plan, NodeApiClient http) throws IOException, InterruptedException {
+        var owed = new HashMap<String, Long>();
+        for (var row : rows(plan, http)) owed.merge(row.group(), row.safeEnd(), Math::max);
+        Polling.until(
+                CATCHES_UP_WITHIN,
+                POLL,
+                () -> rows(plan, http).stream().allMatch(row -> row.safeEnd() >= owed.getOrDefault(row.group(), 0L)));
+    }
+
+    private static List<GroupAccount> rows(ClusterPlan plan, NodeApiClient http)
+            throws IOException, InterruptedException {
+        return accounts(plan, http).values().stream()
+                .flatMap(account -> account.groups().stream())
+                .filter(row -> !row.role().equals("none"))
+                .toList();
     }
 
     /// Of this topic and another one in the same logs.
@@ -73,6 +97,11 @@ public record Proof(
 
     /// The same of all nodes of a plan, each of which must answer.
     public static boolean areIdentical(ClusterPlan plan, NodeApiClient http) throws IOException, InterruptedException {
+        return areIdentical(http, plan.groups(), accounts(plan, http));
+    }
+
+    private static Map<NodePlan, NodeAccount> accounts(ClusterPlan plan, NodeApiClient http)
+            throws IOException, InterruptedException {
         var accounts = new HashMap<NodePlan, NodeAccount>();
         for (var node : plan.nodes()) {
             try {
@@ -81,7 +110,7 @@ public record Proof(
                 throw new IOException(node.name() + " does not tell how it stands: " + e.detail(), e);
             }
         }
-        return areIdentical(http, plan.groups(), accounts);
+        return accounts;
     }
 
     /// True if the logs of these nodes are equal byte for byte, as far as all have them and know them to be safe.
