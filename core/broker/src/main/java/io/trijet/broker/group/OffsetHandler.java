@@ -107,6 +107,7 @@ public final class OffsetHandler implements Feature {
     @Override
     public void leadership(Leadership leadership) {
         offsets.leadership(leadership);
+        parts.leadership.answerQuestions();
     }
 
     @Override
@@ -321,10 +322,9 @@ public final class OffsetHandler implements Feature {
         return false;
     }
 
-    /// Answers once it is certain that nobody else led when this was asked, so that nothing newer is known
-    /// elsewhere.
+    /// Answers once the queues have all that was acknowledged when this was asked.
     private void whenCertain(Exchange exchange, Runnable answer) {
-        replication.confirmLead(
+        parts.leadership.whenCertain(
                 () -> exchange.guard(answer),
                 () -> exchange.abandon("this node does not lead any more, and may know less than the leader"));
     }

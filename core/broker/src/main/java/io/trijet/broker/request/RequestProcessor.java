@@ -274,6 +274,7 @@ public final class RequestProcessor {
 
     /// The log is safe further than before: whoever waited for the beginning of the term goes on.
     public void progressed() {
+        leadership.answerQuestions();
         if (pendingRequests.count() > 0 && leadsAndServes() && leadership.isTermSafe()) serveParked();
     }
 

@@ -17,6 +17,7 @@ import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.QueueOffsets;
 import io.trijet.protocol.json.Json;
 import java.util.ArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -130,6 +131,18 @@ final class OffsetsTest {
                 .isEqualTo(3);
         assertThat(number(ask(RequestCode.GET_EARLIEST_MSG_STORETIME, "topic", "T", "queueId", "1"), "timestamp"))
                 .isBetween(before, before + 1000);
+    }
+
+    @Test
+    void a_queue_ends_behind_all_that_was_acknowledged_though_indexing_it_takes_many_steps() {
+        var body = "m".repeat(50_000);
+        var sends = IntStream.range(0, 60)
+                .mapToObj(_ -> world.postSend(world.leader(), line, "T", 1, body, ""))
+                .toList();
+        world.world.runUntil(() -> line.answer(sends.getLast()).isPresent(), 10 * ConsumerWorld.SECOND);
+
+        assertThat(number(ask(RequestCode.GET_MAX_OFFSET, "topic", "T", "queueId", "1"), "offset"))
+                .isEqualTo(60);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.storage.Log;
+import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -21,6 +22,11 @@ public final class ShardLeadership {
     private final LongSupplier indexedEnd;
     private final NodeConfig config;
     private final String shard;
+
+    private final ArrayDeque<Question> questions = new ArrayDeque<>();
+
+    /// It was asked in `term`, when the log was safe up to `position`.
+    private record Question(long term, long position, Runnable then, Runnable otherwise) {}
 
     /// `indexedEnd` is where every index of the log has come to.
     public ShardLeadership(
@@ -43,6 +49,27 @@ public final class ShardLeadership {
     public boolean isTermSafe() {
         var terms = log.terms();
         return !terms.isEmpty() && indexedEnd.getAsLong() > terms.getLast().position();
+    }
+
+    /// Runs `then` once the indexes have all that was acknowledged before this call, here or by another leader. A send
+    /// is acknowledged before it is indexed. Runs `otherwise` if this node does not lead until then.
+    public void whenCertain(Runnable then, Runnable otherwise) {
+        replication.confirmLead(
+                () -> {
+                    questions.add(new Question(term(), replication.safeEnd(), then, otherwise));
+                    answerQuestions();
+                },
+                otherwise);
+    }
+
+    /// The indexes have come further, or the leadership has changed.
+    public void answerQuestions() {
+        for (var first = questions.peek(); first != null; first = questions.peek()) {
+            boolean leads = replication.leadership() instanceof Leadership.Leading(long term) && term == first.term;
+            if (leads && indexedEnd.getAsLong() < first.position) return;
+            questions.remove();
+            (leads ? first.then : first.otherwise).run();
+        }
     }
 
     /// True for a while after a forced recovery that may have lost messages: only the leader serves pulls.
