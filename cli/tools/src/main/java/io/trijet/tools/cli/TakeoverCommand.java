@@ -6,6 +6,7 @@ import io.trijet.tools.exit.Failure;
 import io.trijet.tools.takeover.BrokerGate;
 import io.trijet.tools.takeover.BrokerWatch;
 import io.trijet.tools.takeover.CopiedItem;
+import io.trijet.tools.takeover.DeadLetterCopy;
 import io.trijet.tools.takeover.Finding;
 import io.trijet.tools.takeover.MetadataCopy;
 import io.trijet.tools.takeover.OrderedMove;
@@ -14,6 +15,7 @@ import io.trijet.tools.takeover.TakeoverPlan;
 import io.trijet.tools.takeover.Withdrawal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -21,7 +23,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet takeover plan|copy|move|close|watch|open|back`. Changes nothing of an old cluster but who sends to it.
+/// `trijet takeover plan|copy|move|close|watch|dead-letters|open|back`. Changes nothing of an old cluster but who sends
+/// to it.
 @Command(
         name = "takeover",
         header = "Take over the clients of a running RocketMQ cluster",
@@ -32,7 +35,8 @@ public final class TakeoverCommand {
 
     @Command(description = "What the old cluster has, what becomes of it here, and what waits there. Changes nothing.")
     int plan(@Mixin OldClusterOptions context) throws Failure {
-        var plan = TakeoverPlan.of(context.readerAlone());
+        var reader = context.readerAlone();
+        var plan = TakeoverPlan.of(reader, reader.ours().isEmpty() ? Optional.empty() : Optional.of(context.own()));
         context.output.print(plan, () -> {
             var brokers = CommandContext.table(
                     plan.brokers(),
@@ -55,7 +59,7 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Makes the old cluster's users, groups and topics here. Can be repeated: what is here stays as it is.",
+                "Makes the old cluster's users, groups, settings and topics here. Can be repeated: what is here stays as it is.",
                 "Topics that are read in order stay closed here until trijet takeover move."
             })
     int copy(
@@ -89,10 +93,15 @@ public final class TakeoverCommand {
             @Mixin OldClusterOptions context,
             @Parameters(paramLabel = "TOPIC") String topic,
             @Mixin RoutePollOption poll,
+            @Option(
+                            names = "--pause",
+                            description =
+                                    "let its sends fail for up to 35 s: keeps order also if a key has several producers")
+                    boolean pauses,
             @Option(names = "--ignore", split = ",", paramLabel = "GROUP", description = IGNORE) Set<String> ignored)
             throws Failure, InterruptedException {
         new OrderedMove(context.reader(), context.own(), topic, poll.known(), context.output::tell)
-                .run(ignored == null ? Set.of() : ignored);
+                .run(ignored == null ? Set.of() : ignored, pauses);
         return context.done(Map.of("moved", topic), "topic " + topic + " has moved");
     }
 
@@ -142,7 +151,8 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Keeps an old broker closed to producers, and shows what is left there, until it may be switched off."
+                "Keeps an old broker closed to producers, and shows what is left there, until it may be switched off.",
+                "After trijet takeover back, it shows the same of a broker name of this cluster."
             })
     int watch(
             @Mixin OldClusterOptions context,
@@ -151,8 +161,8 @@ public final class TakeoverCommand {
             @Option(names = "--once", description = "look once: exit code 1 if anything is left") boolean once,
             @Option(names = "--ignore", split = ",", paramLabel = "GROUP", description = IGNORE) Set<String> ignored)
             throws Failure, InterruptedException {
-        var gate = new BrokerGate(context.old(), broker);
-        var watch = new BrokerWatch(gate, context.reader(), ignored == null ? Set.of() : ignored, poll.known());
+        var watch = BrokerWatch.of(
+                context.reader(), context.own(), broker, ignored == null ? Set.of() : ignored, poll.known());
         if (once) {
             var left = watch.look();
             context.output.print(left, () -> text(left));
@@ -167,7 +177,20 @@ public final class TakeoverCommand {
                 unchecked.isEmpty()
                         ? broker + " is empty: it may be switched off, with SIGTERM"
                         : "WARNING: see to the " + unchecked + " above before " + broker
-                                + " is switched off, with SIGTERM. Nothing else is left there");
+                                + " is switched off, with SIGTERM. Nothing else is left there"
+                                + (unchecked.contains("dead letters") && !watch.isOwn()
+                                        ? ". trijet takeover dead-letters copies those"
+                                        : ""));
+    }
+
+    @Command(
+            name = "dead-letters",
+            description = "Copies the old brokers' dead letters into the same topics here. Can be repeated.")
+    int deadLetters(@Mixin OldClusterOptions context) throws Failure {
+        var copied = new DeadLetterCopy(context.reader(), context.own(), context.output::tell).run();
+        return context.done(
+                Map.of("copied", copied),
+                copied.isEmpty() ? "no dead letters are left to copy" : "dead letters copied, by group: " + copied);
     }
 
     private static String text(Remainder left) {

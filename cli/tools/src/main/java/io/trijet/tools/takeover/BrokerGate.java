@@ -31,11 +31,12 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
     public void close(InventoryReader reader, Set<String> unused) throws Failure {
         var topics = topics(reader);
         topics.removeAll(unused);
-        var stranded = stranded(topics);
+        var stranded = stranded(topics, reader.ours());
         if (!stranded.isEmpty())
             throw new Failure(
                     ExitCode.REFUSED,
-                    "producers could send nowhere else than to " + broker + ": " + String.join(", ", stranded),
+                    "producers could send nowhere else than to " + broker + ", or keys would change their queues: "
+                            + String.join(", ", stranded),
                     "trijet takeover copy makes them here, trijet takeover move TOPIC moves what is read in order, and"
                             + " --unused TOPIC leaves out what nobody sends to");
         wipe();
@@ -111,8 +112,8 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         return queues.brokerName().equals(broker) && Permission.isWritable(queues.permission());
     }
 
-    /// Topics that producers find on this broker only.
-    private List<String> stranded(Collection<String> topics) throws Failure {
+    /// Topics that producers find on this broker only, or that are read in order and have yet to move to `ours`.
+    private List<String> stranded(Collection<String> topics, Set<String> ours) throws Failure {
         var stranded = new ArrayList<String>();
         var present = cluster.present().nameServers();
         for (var topic : topics) {
@@ -120,7 +121,9 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
             boolean isElsewhere = queues.stream()
                     .anyMatch(counts ->
                             !counts.brokerName().equals(broker) && Permission.isWritable(counts.permission()));
-            if (!isElsewhere && queues.stream().anyMatch(this::isOpenHere)) stranded.add(topic);
+            boolean isToMove =
+                    queues.stream().anyMatch(counts -> ours.contains(counts.brokerName()) && counts.permission() == 0);
+            if ((isToMove || !isElsewhere) && queues.stream().anyMatch(this::isOpenHere)) stranded.add(topic);
         }
         return stranded;
     }

@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Keeps an old broker closed to producers while it runs empty. `routesLast` is how long producers may use an old
-/// route.
-public record BrokerWatch(BrokerGate gate, InventoryReader reader, Set<String> ignored, Duration routesLast) {
+/// Keeps an old broker closed to producers while it runs empty, or watches a broker name of this cluster (`isOwn`) do
+/// so on the way back. `routesLast` is how long producers may use an old route.
+public record BrokerWatch(
+        BrokerGate gate, InventoryReader reader, boolean isOwn, Set<String> ignored, Duration routesLast) {
     /// Topics whose routes are looked at each time: whatever opens the broker opens all, or goes on for long.
     private static final int MOST = 200;
 
@@ -21,12 +22,26 @@ public record BrokerWatch(BrokerGate gate, InventoryReader reader, Set<String> i
         ignored = Set.copyOf(ignored);
     }
 
+    public static BrokerWatch of(
+            InventoryReader old, RemoteCluster own, String broker, Set<String> ignored, Duration routesLast)
+            throws Failure {
+        boolean isOwn = old.ours().contains(broker);
+        return new BrokerWatch(
+                new BrokerGate(old.cluster(), broker),
+                isOwn ? InventoryReader.ofOwn(own, broker) : old,
+                isOwn,
+                ignored,
+                routesLast);
+    }
+
     /// What is there now. Changes nothing.
     public Remainder look() throws Failure {
         var topics = gate.topics(reader);
         Collections.shuffle(topics);
+        // Each of ours is opened and closed by itself.
+        int most = isOwn ? topics.size() : MOST;
         return Remainder.of(
-                reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(MOST, topics.size()))));
+                reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(most, topics.size()))));
     }
 
     /// Refuses if the broker is open in the beginning: whether it may be closed is for `BrokerGate` to say. If
@@ -34,19 +49,23 @@ public record BrokerWatch(BrokerGate gate, InventoryReader reader, Set<String> i
     /// `routesLast`, and what was changed before it began can open the broker no more.
     public Remainder untilEmpty(Consumer<Remainder> progress, Consumer<Failure> trouble)
             throws Failure, InterruptedException {
-        if (!look().openTopics().isEmpty())
+        var open = look().openTopics();
+        if (!open.isEmpty())
             throw new Failure(
                     ExitCode.REFUSED,
-                    gate.broker() + " is open to producers",
-                    "trijet takeover close " + gate.broker());
+                    gate.broker() + " is open to producers" + (isOwn ? " of " + String.join(", ", open) : ""),
+                    isOwn
+                            ? "trijet takeover back closes it, but not for topics that have moved or are only here"
+                            : "trijet takeover close " + gate.broker());
         long emptySince = System.nanoTime();
-        long settledAt = emptySince + gate.mayOpenWithin(reader).plus(LOOK).toNanos();
+        long settledAt =
+                emptySince + (isOwn ? 0 : gate.mayOpenWithin(reader).plus(LOOK).toNanos());
         while (true) {
             boolean isSettled = System.nanoTime() - settledAt >= 0;
             var empty = Optional.<Remainder>empty();
             try {
                 var left = look();
-                if (!left.openTopics().isEmpty()) gate.wipe();
+                if (!isOwn && !left.openTopics().isEmpty()) gate.wipe();
                 progress.accept(left);
                 empty = Optional.of(left).filter(Remainder::isEmpty);
             } catch (Failure e) {

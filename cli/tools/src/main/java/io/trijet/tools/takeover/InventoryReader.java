@@ -10,6 +10,7 @@ import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.ConsumerConnections;
 import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.body.TopicConfig;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -72,27 +74,86 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         var groups = groups(address);
         var runtime = KvTable.fromJson(cluster.ask(address, RequestCode.GET_BROKER_RUNTIME_INFO, Fields.NONE))
                 .table();
-        long undecided = lag(address, SystemNames.TRANSACTION_GROUP).getOrDefault(Names.HALF_TOPIC, 0L);
+        long undecided = undecided(address, runtime);
         return new BrokerInventory(
                 name, address, topics, statics, groups, runtime, undecided, deadLetters(address, all.keySet()));
     }
 
-    /// By group, where there are any.
+    /// A broker of ours tells it itself.
+    private long undecided(Address address, Map<String, String> runtime) throws Failure {
+        var told = runtime.getOrDefault("undecidedTransactions", "");
+        if (told.matches("[0-9]{1,18}")) return Long.parseLong(told);
+        if (runtime.containsKey("refusals"))
+            throw new Failure(
+                    ExitCode.REFUSED, address + " does not tell its undecided transactions", "upgrade that node");
+        return lag(address, SystemNames.TRANSACTION_GROUP).getOrDefault(Names.HALF_TOPIC, 0L);
+    }
+
+    /// Those that were not copied, by group, where there are any.
     private SortedMap<String, Long> deadLetters(Address address, Set<String> topics) throws Failure {
         var counts = new TreeMap<String, Long>();
         for (var topic : topics) {
             if (!Names.isDeadLetterTopic(topic)) continue;
-            var fields = Fields.of("topic", topic);
-            long count = ifPresent(
-                            ResponseCode.TOPIC_NOT_EXIST,
-                            () -> cluster.ask(address, RequestCode.GET_TOPIC_STATS_INFO, fields))
-                    .stream()
-                    .flatMap(stats -> TopicStats.fromJson(stats).queues().values().stream())
-                    .mapToLong(queue -> queue.maxOffset() - queue.minOffset())
-                    .sum();
-            if (count > 0) counts.put(Names.groupOf(topic).orElse(topic), count);
+            for (var range : uncopiedDeadLetters(address, topic).values())
+                counts.merge(Names.groupOf(topic).orElse(topic), range.maxOffset() - range.minOffset(), Long::sum);
         }
         return counts;
+    }
+
+    List<TopicConfig> deadLetterTopics(Address address) throws Failure {
+        return allTopics(address, new TreeSet<>()).entrySet().stream()
+                .filter(topic -> Names.isDeadLetterTopic(topic.getKey()))
+                .map(topic -> TopicConfig.fromJson(topic.getValue()))
+                .toList();
+    }
+
+    /// The queues that have any, with their offsets.
+    SortedMap<MessageQueue, TopicStats.QueueRange> uncopiedDeadLetters(Address address, String topic) throws Failure {
+        var left = new TreeMap<MessageQueue, TopicStats.QueueRange>();
+        var stats = ifPresent(
+                ResponseCode.TOPIC_NOT_EXIST,
+                () -> cluster.ask(address, RequestCode.GET_TOPIC_STATS_INFO, Fields.of("topic", topic)));
+        for (var queue : stats.map(TopicStats::fromJson)
+                .map(TopicStats::queues)
+                .orElse(new TreeMap<>())
+                .entrySet()) {
+            var range = queue.getValue();
+            long begin = Math.max(range.minOffset(), copiedTo(address, queue.getKey()));
+            if (begin < range.maxOffset())
+                left.put(queue.getKey(), new TopicStats.QueueRange(begin, range.maxOffset(), 0));
+        }
+        return left;
+    }
+
+    /// A refusal counts as none copied.
+    private long copiedTo(Address address, MessageQueue queue) throws Failure {
+        var fields = ofCopier(queue).add("setZeroIfNotFound", false).build();
+        return whereKnown(() -> cluster.answer(address, RequestCode.QUERY_CONSUMER_OFFSET, fields))
+                .map(answer -> answer.fields().get("offset"))
+                .map(Long::parseLong)
+                .orElse(0L);
+    }
+
+    static Fields.Builder ofCopier(MessageQueue queue) {
+        return Fields.builder()
+                .add(GROUP, SystemNames.DEAD_LETTER_COPIER)
+                .add("topic", queue.topic())
+                .add("queueId", queue.queueId());
+    }
+
+    /// The settings of each old broker.
+    List<Map<String, String>> settings() throws Failure {
+        var each = new ArrayList<Map<String, String>>();
+        for (var address : oldLeaders().values()) each.add(cluster.settings(address));
+        return each;
+    }
+
+    /// Reads one broker name of `own` as if it were an old broker.
+    static InventoryReader ofOwn(RemoteCluster own, String broker) throws Failure {
+        var others = new HashSet<>(own.leaders().keySet());
+        others.remove(broker);
+        return new InventoryReader(
+                new RemoteCluster(own.nameServers(), own.caller(), Fields.of("bname", broker)), others);
     }
 
     /// Those of a broker, without the system's.
@@ -190,10 +251,12 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
             var stats = stats(address, group);
             rate += stats.consumeTps();
             long missing = stats.queues().values().stream()
-                    .mapToLong(queue -> Math.max(0, queue.brokerOffset() - queue.consumerOffset()))
+                    .mapToLong(queue -> Math.max(0, queue.brokerOffset() - queue.oldestOffset()))
                     .sum();
             lag.put(leader.getKey(), missing);
         }
+        // Broadcasting consumers keep their offsets to themselves: what a broker counts for them never falls.
+        if (broadcasts) lag.clear();
         return new ConsumerInventory(group, List.copyOf(clients.values()), topics, isOrderly, broadcasts, lag, rate);
     }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.takeover;
 
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Permission;
+import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.NamedConfig;
 import io.trijet.protocol.body.TopicConfig;
@@ -10,6 +12,8 @@ import io.trijet.tools.exit.Failure;
 import io.trijet.tools.takeover.CopiedItem.Outcome;
 import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.UserAdmin;
+import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Makes the users, groups and topics of an old cluster in this one, in this order: as soon as a topic is there,
-/// clients may use it. Can be repeated: what is there stays as it is, unless `replaces`.
+/// Makes the users, groups, settings and topics of an old cluster in this one, in this order: as soon as a topic is
+/// there, clients may use it. Can be repeated: what is there stays as it is, unless `replaces`.
 ///
 /// A topic that is read in order gets no permission: producers that found it on two clusters would break the
 /// order. It moves with `OrderedMove`. One that is broadcast is only readable at first: such a consumer begins at the
@@ -32,6 +36,7 @@ public final class MetadataCopy {
     /// A consumer takes new queues with its next rebalance.
     private static final Duration REBALANCES_EVERY = Duration.ofSeconds(20);
 
+    private final RemoteCluster own;
     private final ClusterAdmin here;
     private final UserAdmin users;
 
@@ -42,6 +47,7 @@ public final class MetadataCopy {
 
     /// `own` is this cluster. `routesLast` is how long clients may use an old route.
     public MetadataCopy(RemoteCluster own, boolean replaces, Duration routesLast, Consumer<String> progress) {
+        this.own = own;
         this.routesLast = routesLast;
         this.progress = progress;
         here = new ClusterAdmin(own.nameServers());
@@ -55,6 +61,7 @@ public final class MetadataCopy {
         var old = from.read();
         copyUsers(old);
         copyGroups(old);
+        copySettings(from);
         copyTopics(old, ordered);
         items.sort(Comparator.comparing(CopiedItem::outcome)
                 .thenComparing(CopiedItem::what)
@@ -106,7 +113,40 @@ public final class MetadataCopy {
                 if (fault.isPresent()) add(Outcome.REFUSED, "group", name, fault.get());
                 else wanted.put(name, GroupConfig.fromJson(group));
             });
-        here.putGroupsEverywhere(missing("group", wanted, byName(here.groups())));
+        var known = byName(here.groups());
+        // The heartbeats of consumers have made these, and nobody has chosen their settings.
+        known.values()
+                .removeIf(group ->
+                        group.equals(GroupConfig.named(group.name())) && !group.equals(wanted.get(group.name())));
+        here.putGroupsEverywhere(missing("group", wanted, known));
+    }
+
+    private void copySettings(InventoryReader from) throws Failure {
+        for (var difference : CarriedSettings.between(from.settings(), own.ownSettings())) {
+            var remedy = difference.remedy();
+            if (remedy == CarriedSettings.Remedy.CARRIED || (remedy == CarriedSettings.Remedy.IF_REPLACING && replaces))
+                carry(difference);
+            else add(Outcome.DIFFERS, "setting", difference.name(), difference.why());
+        }
+    }
+
+    private void carry(CarriedSettings.Difference difference) throws Failure {
+        var text = (difference.name() + "=" + difference.there()).getBytes(StandardCharsets.UTF_8);
+        try {
+            own.ask(
+                    here.leaders().firstEntry().getValue(),
+                    RequestCode.UPDATE_BROKER_CONFIG,
+                    Fields.NONE,
+                    MemorySegment.ofArray(text));
+            add(Outcome.MADE, "setting", difference.name(), difference.there());
+        } catch (Failure e) {
+            if (InventoryReader.isPassing(e)) throw e;
+            add(
+                    Outcome.DIFFERS,
+                    "setting",
+                    difference.name(),
+                    difference.there() + " there, which this cluster refuses: " + e.getMessage());
+        }
     }
 
     private void copyTopics(Inventory old, Set<String> ordered) throws Failure, InterruptedException {

@@ -50,8 +50,9 @@ public final class OrderedMove {
         this.progress = progress;
     }
 
-    /// `ignored` are groups of consumers that nobody needs any more.
-    public void run(Set<String> ignored) throws Failure, InterruptedException {
+    /// `ignored` are groups of consumers that nobody needs any more. If it `pauses`, this cluster refuses sends until
+    /// no producer can still have the old route: so none of several overtakes another.
+    public void run(Set<String> ignored, boolean pauses) throws Failure, InterruptedException {
         var here = here();
         for (var broker : old.oldLeaders().entrySet())
             for (var known : old.topics(broker.getValue()))
@@ -62,15 +63,19 @@ public final class OrderedMove {
             progress.accept(topic + " has moved already");
             return;
         }
+        boolean isPaused = pauses && !Permission.isWritable(here.permission());
         if (!Permission.isWritable(here.permission())) {
             var queues = oldQueues();
             for (var nameServer : present())
                 if (!queues.isEmpty()) configuration(nameServer).hold(topic, queues);
+            if (pauses) pause(here);
             put(here, Permission.WRITE);
         }
         for (var nameServer : present()) awaitBrokers(nameServer, this::isOpenHere);
-        changeOver(here);
-        awaitProducers(here);
+        if (!isPaused) {
+            changeOver(here);
+            awaitProducers(here);
+        }
         for (var known : there.values()) closeAtBroker(known.broker(), known.config());
         awaitConsumers(ignored);
         put(here, Permission.READ_WRITE);
@@ -87,6 +92,21 @@ public final class OrderedMove {
                                 ExitCode.USAGE,
                                 "topic " + topic + " is not here",
                                 "trijet takeover copy makes it, closed: --ordered " + topic));
+    }
+
+    private void pause(TopicConfig here) throws Failure, InterruptedException {
+        for (var nameServer : present()) awaitBrokers(nameServer, this::isKnownHere);
+        progress.accept("sends to " + topic + " fail for up to " + routesLast.toSeconds()
+                + " s. If this is interrupted, they fail until it is repeated");
+        changeOver(here);
+        awaitProducers(here);
+    }
+
+    private boolean isKnownHere(Address nameServer) throws Failure {
+        return old.cluster().queues(nameServer, topic).stream()
+                .map(QueueCounts::brokerName)
+                .collect(Collectors.toSet())
+                .containsAll(old.ours());
     }
 
     private void changeOver(TopicConfig here) throws Failure {

@@ -4,6 +4,7 @@ package io.trijet.tools.takeover;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
@@ -31,13 +32,18 @@ import java.util.stream.Collectors;
 
 /// A cluster whose name servers and brokers are asked one by one, as a user of its own.
 ///
-/// Name servers of RocketMQ do not talk to each other: what one of them is told has to be told to all.
-public record RemoteCluster(List<Address> nameServers, CallerIdentity caller) {
+/// Name servers of RocketMQ do not talk to each other: what one of them is told has to be told to all. Each request has
+/// the fields `always`.
+public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fields always) {
     /// A broker waits 10 s for a client that it asks on our behalf.
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     public RemoteCluster {
         nameServers = List.copyOf(nameServers);
+    }
+
+    public RemoteCluster(List<Address> nameServers, CallerIdentity caller) {
+        this(nameServers, caller, Fields.NONE);
     }
 
     /// For what is done to all of its broker names.
@@ -55,7 +61,7 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller) {
                     "no name server answers: " + nameServers,
                     "do they run, and can this machine reach them?");
         return new RemoteCluster(
-                nameServers.stream().filter(server -> !absent.contains(server)).toList(), caller);
+                nameServers.stream().filter(server -> !absent.contains(server)).toList(), caller, always);
     }
 
     /// Tells a name server at once what several broker names offer of a topic. Those of version 4 never answer.
@@ -140,6 +146,11 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller) {
         return settings(broker, RequestCode.GET_BROKER_CONFIG);
     }
 
+    /// The same of one of our clusters, whose broker names all have the same.
+    Map<String, String> ownSettings() throws Failure {
+        return settings(admin().leaders().firstEntry().getValue());
+    }
+
     /// The same of a name server with its own request.
     Map<String, String> settings(Address node, int code) throws Failure {
         var text = new String(
@@ -156,7 +167,21 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller) {
 
     /// The body of a successful answer; an empty object without one.
     JsonValue ask(Address node, int code, Fields fields) throws Failure {
-        return requests().json(List.of(node), code, fields);
+        return requests()
+                .json(
+                        List.of(node),
+                        code,
+                        Fields.builder().addAll(always).addAll(fields).build());
+    }
+
+    /// The whole of a successful answer.
+    Frame answer(Address node, int code, Fields fields) throws Failure {
+        return requests()
+                .success(
+                        List.of(node),
+                        code,
+                        Fields.builder().addAll(always).addAll(fields).build(),
+                        Response.NO_BODY);
     }
 
     void ask(Address node, int code, Fields fields, MemorySegment body) throws Failure {

@@ -2,7 +2,11 @@
 package io.trijet.tools.takeover;
 
 import io.trijet.tools.exit.Failure;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What taking over an old cluster means: its brokers, and what becomes of all that they have.
 public record TakeoverPlan(List<Broker> brokers, List<Finding> findings) {
@@ -15,8 +19,8 @@ public record TakeoverPlan(List<Broker> brokers, List<Finding> findings) {
         findings = List.copyOf(findings);
     }
 
-    /// Asks the old cluster; changes nothing.
-    public static TakeoverPlan of(InventoryReader reader) throws Failure {
+    /// Asks both clusters; changes nothing. `own` is empty if this one does not run yet.
+    public static TakeoverPlan of(InventoryReader reader, Optional<RemoteCluster> own) throws Failure {
         var old = reader.read();
         var brokers = old.brokers().stream()
                 .map(broker -> new Broker(
@@ -27,6 +31,13 @@ public record TakeoverPlan(List<Broker> brokers, List<Finding> findings) {
                         broker.groups().size(),
                         broker.sendsPerSecond()))
                 .toList();
-        return new TakeoverPlan(brokers, TakeoverRules.judge(old));
+        var here = own.isPresent() ? own.get().ownSettings() : Map.<String, String>of();
+        var settings = CarriedSettings.between(reader.settings(), here).stream()
+                .map(one -> new Finding(Finding.Verdict.DIFFERS, "setting", one.name(), one.why()));
+        return new TakeoverPlan(
+                brokers,
+                Stream.concat(TakeoverRules.judge(old).stream(), settings)
+                        .sorted(Comparator.comparing(Finding::verdict))
+                        .toList());
     }
 }

@@ -73,7 +73,7 @@ final class TakeoverRules {
                     "topic",
                     topic.name(),
                     "read in order: it moves by a step of its own, trijet takeover move " + topic.name()
-                            + ". If several producers send messages of one key, pause them for that");
+                            + " --pause. Its sends fail for up to 35 s then. Without --pause none does, but order holds only if each key has one producer");
         return new Finding(Verdict.WORKS, "topic", topic.name(), topic.writeQueues() + " queues on each broker name");
     }
 
@@ -139,7 +139,7 @@ final class TakeoverRules {
                         Verdict.DIFFERS,
                         "dead letters",
                         group.getKey(),
-                        group.getValue() + " stay on " + broker.name() + ": read them there before it is switched off"))
+                        group.getValue() + " are only on " + broker.name()))
                 .toList();
     }
 

@@ -69,7 +69,8 @@ final class BrokerWatchTest {
         try (var server = new AnsweringBroker(this::answer)) {
             var cluster = new RemoteCluster(List.of(Address.parse(server.address())), CallerIdentity.ANONYMOUS);
             var gate = new BrokerGate(cluster, BROKER);
-            var watch = new BrokerWatch(gate, new InventoryReader(cluster, Set.of()), Set.of(), Duration.ofSeconds(1));
+            var watch = new BrokerWatch(
+                    gate, new InventoryReader(cluster, Set.of()), false, Set.of(), Duration.ofSeconds(1));
             BlockingQueue<Remainder> looks = new LinkedBlockingQueue<>();
             BlockingQueue<Failure> troubles = new LinkedBlockingQueue<>();
             var watching = Thread.ofVirtual().start(() -> {

@@ -82,7 +82,7 @@ final class InventoryReaderTest {
             assertThat(left.isEmpty()).isTrue();
             assertThat(left.findings())
                     .singleElement()
-                    .satisfies(finding -> assertThat(finding.why()).startsWith("71 stay on broker-a"));
+                    .satisfies(finding -> assertThat(finding.why()).startsWith("71 are only on broker-a"));
             assertThat(TakeoverRules.judge(old)).containsAll(left.findings());
         }
     }

@@ -2,6 +2,7 @@
 package io.trijet.tools.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
@@ -27,6 +28,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// An old name server with which all broker names register anew before each request, one after the other: so whatever
 /// somebody else has told it of their topics holds for a moment only.
@@ -40,6 +43,8 @@ final class OrderedMoveTest {
     private final List<String> told = new ArrayList<>();
     private int there = Permission.READ_WRITE;
     private int here;
+    /// Producers were sent here while sends were refused.
+    private boolean wasRefusing;
 
     private synchronized Response answerOfOld(Frame request) {
         register();
@@ -99,20 +104,33 @@ final class OrderedMoveTest {
                 .collect(Collectors.joining(";"));
         var now = values.told("T").orElse(writable);
         if (told.isEmpty() || !told.getLast().equals(now)) told.add(now);
+        wasRefusing |= now.startsWith("trijet") && !Permission.isWritable(here);
     }
 
-    @Test
-    void producers_change_from_all_old_queues_to_all_new_ones_at_once() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void producers_change_from_all_old_queues_to_all_new_ones_at_once(boolean pauses) throws Exception {
         try (var old = new AnsweringBroker(this::answerOfOld);
                 var own = new AnsweringBroker(this::answerOfOwn)) {
             var reader = new InventoryReader(cluster(old), Set.copyOf(OURS));
-            new OrderedMove(reader, cluster(own), "T", Duration.ofSeconds(1), _ -> {}).run(Set.of());
+            new OrderedMove(reader, cluster(own), "T", Duration.ofSeconds(1), _ -> {}).run(Set.of(), pauses);
         }
         assertThat(told).containsExactly("broker-a:4", "trijet-a:4;trijet-b:4");
+        assertThat(wasRefusing).isEqualTo(pauses);
         assertThat(here).isEqualTo(Permission.READ_WRITE);
         assertThat(there).isEqualTo(Permission.READ);
         assertThat(values.isOn()).isFalse();
         assertThat(values.isEmpty()).isTrue();
+    }
+
+    @Test
+    void a_broker_is_not_closed_before_the_move_although_another_old_one_has_the_topic() throws Exception {
+        registered.put("broker-b", Permission.READ_WRITE);
+        try (var old = new AnsweringBroker(this::reply)) {
+            var reader = new InventoryReader(cluster(old), Set.copyOf(OURS));
+            assertThatThrownBy(() -> new BrokerGate(cluster(old), OLD).close(reader, Set.of()))
+                    .hasMessageContaining("keys would change their queues: T");
+        }
     }
 
     private static RemoteCluster cluster(AnsweringBroker server) {

@@ -65,11 +65,22 @@ public final class BrokerSettings implements Feature {
         table.put("httpUrl", settings.nameServer().httpUrl());
         table.put("listenPort", address.port());
         table.put("maxMessageSize", settings.protocol().bodyBytes());
+        table.put(
+                "messageDelayLevel",
+                settings.delays().levels().delays().stream()
+                        .map(delay -> delay.toSeconds() + "s")
+                        .collect(Collectors.joining(" ")));
         table.put("mode", config.mode());
         table.put("msgTraceTopicName", Names.TRACE_TOPIC);
         table.put("node", config.self());
         table.put("slaveReadEnable", true);
+        table.put("timerMaxDelaySec", settings.delays().maxDelay().toSeconds());
         table.put("traceTopicEnable", true);
+        table.put(
+                "transactionCheckInterval",
+                settings.transactions().checkInterval().toMillis());
+        table.put("transactionCheckMax", settings.transactions().maxChecks());
+        table.put("transactionTimeOut", settings.transactions().timeout().toMillis());
         return table;
     }
 

@@ -14,6 +14,7 @@ import io.trijet.shard.log.StoreTimes;
 import io.trijet.shard.statistics.DayTotals;
 import io.trijet.shard.statistics.TrafficCounters;
 import io.trijet.shard.timer.Timers;
+import io.trijet.shard.transaction.PendingTransactions;
 import io.trijet.storage.Log;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.record.CorruptRecordException;
@@ -48,6 +49,9 @@ public final class RuntimeInfo {
     /// Not RocketMQ's: what is refused now, for people.
     private static final String REFUSALS = "refusals";
 
+    /// Not RocketMQ's, where the lag of a system group tells it.
+    private static final String UNDECIDED = "undecidedTransactions";
+
     private static final int LOOKED_AT_BYTES = 64 << 10;
 
     /// Parts of the shard that the figures are read from.
@@ -60,6 +64,7 @@ public final class RuntimeInfo {
             Appender appender,
             PendingAppends pending,
             Timers timers,
+            PendingTransactions transactions,
             TrafficCounters traffic) {}
 
     private final ShardContext context;
@@ -84,6 +89,7 @@ public final class RuntimeInfo {
         timers(table);
         log(table);
         totals(table);
+        table.put(UNDECIDED, Integer.toString(sources.transactions.count()));
         table.put(REFUSALS, refusals.get().stream().map(Refusal::why).collect(Collectors.joining("; ")));
         return table;
     }

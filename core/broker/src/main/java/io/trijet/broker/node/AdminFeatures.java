@@ -73,6 +73,7 @@ final class AdminFeatures {
                         writing.appender(),
                         writing.pending(),
                         storage.timers(),
+                        storage.transactions(),
                         services.traffic()),
                 () -> ViewPublisher.refusals(services));
     }

@@ -25,6 +25,9 @@ public final class Names {
     public static final String TRANSACTION_CHECK_TOPIC = "TRANS_CHECK_MAX_TIME_TOPIC";
     public static final String OFFSET_MOVED_TOPIC = "OFFSET_MOVED_EVENT";
     public static final String REPLY_SUFFIX = "_REPLY_TOPIC";
+    /// The consumer group by which the source shows how far a mirror is has this before the mirror's name.
+    public static final String MIRROR_GROUP_PREFIX = "trijet-mirror-";
+
     public static final String TOOLS_GROUP = "TOOLS_CONSUMER";
     /// The producer group of dead letters that an operator sends again.
     public static final String OPERATOR_PRODUCER = "TRIJET_OPERATOR";

@@ -4,7 +4,6 @@ package io.trijet.integration.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.trijet.integration.client.Clients;
-import io.trijet.integration.client.Received;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Application;
 import io.trijet.integration.traffic.Application.Kind;
@@ -13,6 +12,7 @@ import io.trijet.protocol.Permission;
 import io.trijet.tools.cli.Connections;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.rocketmq.remoting.protocol.heartbeat.MessageModel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,9 +36,12 @@ final class MigrationPageTest {
     private static final String PATIENT = "6";
 
     /// `watch` waits for two registrations.
-    private static final Map<String, String> REGISTERING_OFTEN = Map.of("registerNameServerPeriod", "10000");
+    private static final Map<String, String> OLD_SETTINGS =
+            Map.of("registerNameServerPeriod", "10000", "autoCreateTopicEnable", "false");
 
     private static final Duration BETWEEN_CHANGES = Duration.ofMillis(100);
+
+    private final StringWriter said = new StringWriter();
 
     /// What follows `trijet takeover` in the page's commands.
     private static List<String> commands() throws IOException {
@@ -51,7 +53,7 @@ final class MigrationPageTest {
     }
 
     /// Types the command while topics are made on both sides: all brokers register anew again and again.
-    private static void typeAmidChanges(String command, OldCluster old, TestCluster cluster) throws Exception {
+    private void typeAmidChanges(String command, OldCluster old, TestCluster cluster) throws Exception {
         var isOver = new AtomicBoolean();
         var changes = CompletableFuture.supplyAsync(() -> {
             int made = 0;
@@ -80,44 +82,24 @@ final class MigrationPageTest {
         }
     }
 
-    private static void type(String command, OldCluster old, TestCluster cluster) {
+    private void type(String command, OldCluster old, TestCluster cluster) {
         var words = new ArrayList<String>();
         for (var word : command.split(" ", -1))
             words.add(word.replace("'", "")
                     .replace(OLD_NAME_SERVERS, old.nameServer())
-                    .replace("broker-old", OldCluster.BROKER));
+                    .replace("broker-old", OldCluster.BROKER)
+                    .replace("trijet-a", cluster.plan().firstGroup()));
         if (WAITING_FOR_CLIENTS.contains(words.getFirst())) words.addAll(List.of("--route-poll", PATIENT));
-        new TakeoverTools(old.nameServer(), cluster.namesrv()).type(words.toArray(String[]::new));
-    }
-
-    /// Returns once it has got a message.
-    private static Received broadcast(Clients clients, String topic) throws Exception {
-        var received = new Received();
-        var consumer = clients.pushConsumer(Clients.unique("everybody"));
-        consumer.setMessageModel(MessageModel.BROADCASTING);
-        consumer.subscribe(topic, "*");
-        consumer.registerMessageListener(received.concurrently());
-        consumer.start();
-        received.await(1);
-        return received;
-    }
-
-    private static void requireAllOf(TestCluster cluster, String topic, Received received) throws Exception {
-        long stored = Connections.admin(cluster.namesrv()).topicStats(topic).values().stream()
-                .mapToLong(queue -> queue.maxOffset() - queue.minOffset())
-                .sum();
-        TestCluster.await("the broadcasting consumer to have all that was sent here")
-                .untilAsserted(() -> assertThat(received.distinct())
-                        .filteredOn(message -> !message.getBrokerName().equals(OldCluster.BROKER))
-                        .hasSize((int) stored));
+        new TakeoverTools(old.nameServer(), cluster.namesrv()).type(said, words.toArray(String[]::new));
     }
 
     @Test
     void the_pages_commands_take_a_cluster_over_while_its_clients_go_on() throws Exception {
         assertThat(commands()).hasSizeGreaterThan(6);
-        try (var old = OldCluster.start(new OldCluster.Wish(OldVersion.V5, 1, REGISTERING_OFTEN))) {
+        try (var old = OldCluster.start(new OldCluster.Wish(OldVersion.V5, 1, OLD_SETTINGS))) {
             old.admin().createTopic("greetings", 4, Permission.READ_WRITE);
             old.admin().createTopic("orders", 4, Permission.READ_WRITE);
+            old.admin().createTopic(UnusualConsumers.POISON, 1, Permission.READ_WRITE);
             try (var application = Application.start(
                             new Clients(old.nameServer()).pollingEvery(1_000), Map.of(Kind.PLAIN, "greetings"));
                     var ordered = Application.start(
@@ -128,7 +110,7 @@ final class MigrationPageTest {
                             .start()) {
                 old.awaitBrokers(cluster.plan().groups());
                 application.awaitMore(20, List.of(OldCluster.BROKER));
-                var broadcast = broadcast(slow, "greetings");
+                var unusual = new UnusualConsumers(slow, "greetings");
                 for (var command : commands()) {
                     if (command.startsWith("move")) typeAmidChanges(command, old, cluster);
                     else type(command, old, cluster);
@@ -138,7 +120,15 @@ final class MigrationPageTest {
                 assertThat(application.sentTo(OldCluster.BROKER)).isEqualTo(last);
                 application.finish();
                 ordered.finish();
-                requireAllOf(cluster, "greetings", broadcast);
+                unusual.requireAllAt(cluster);
+                assertThat(said.toString())
+                        .contains(
+                                "autoCreateTopicEnable",
+                                "false there, true here",
+                                "2 are only on " + OldCluster.BROKER);
+                assertThat(cluster.trijet("config", "show", "auto-create-topics"))
+                        .startsWith("0 ")
+                        .contains("false");
 
                 // The old broker refuses some while it is busy, and has nobody to stand in for it in the beginning.
                 assertThat(application.failures())

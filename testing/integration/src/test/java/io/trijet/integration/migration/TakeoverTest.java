@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 final class TakeoverTest {
     private static final String ORDERED = "ordered";
+    private static final String BY_TURNS = "ordered-by-turns";
     private static final Duration CLOSED_AGAIN_AFTER = Duration.ofSeconds(5);
     /// A topic that nobody uses.
     private static final String UNUSED = "unused";
@@ -50,13 +52,19 @@ final class TakeoverTest {
         var settings = Map.of("transactionCheckInterval", "10000", "waitTimeMillsInSendQueue", "3000");
         try (var old = OldCluster.start(new OldCluster.Wish(version, 2, settings))) {
             for (var topic : Application.MIXED.values()) old.createTopic(topic, 4);
-            for (var topic : List.of(ORDERED, UNUSED)) old.createTopic(topic, 4);
+            for (var topic : List.of(ORDERED, BY_TURNS, UNUSED, UnusualConsumers.POISON)) old.createTopic(topic, 4);
             try (var traffic = Application.start(new Clients(old.nameServer()), Application.MIXED);
                     var others = OtherClients.start(OldVersion.V4, old.nameServer(), home);
                     var ordered = Application.start(new Clients(old.nameServer()), Map.of(Kind.ORDERED, ORDERED));
+                    var unusualClients = new Clients(old.nameServer());
                     var cluster = TestCluster.raft()
                             .with(Map.of("register-with", old.nameServer()))
-                            .start()) {
+                            .start();
+                    // Its producers ask for routes at different times.
+                    var byTurns = Application.startByTurns(
+                            new Clients(old.nameServer()), unusualClients.pollingEvery(23_000), BY_TURNS)) {
+                var unusual =
+                        new UnusualConsumers(unusualClients, Objects.requireNonNull(Application.MIXED.get(Kind.PLAIN)));
                 var names = cluster.plan().groups();
                 old.awaitBrokers(names);
                 traffic.awaitMore(20, List.of(OldCluster.BROKER));
@@ -64,10 +72,16 @@ final class TakeoverTest {
                 step("joined", traffic);
                 shareTopics(takeover, traffic, names);
                 long killedAt = loseLeader(cluster, traffic, others);
+                long pausedAt = System.nanoTime();
+                var pausing = CompletableFuture.supplyAsync(() -> takeover.type("move", BY_TURNS, "--pause"));
                 takeover.type("move", ORDERED);
+                assertThat(pausing.get()).contains("sends to " + BY_TURNS + " fail");
+                long movedAt = System.nanoTime();
                 step("moved what is read in order", traffic);
                 close(takeover, traffic);
                 empty(old, takeover);
+                assertThat(takeover.type("dead-letters")).contains("=2}");
+                assertThat(takeover.type("dead-letters")).contains("no dead letters are left");
                 step("emptied", traffic);
                 old.stop("broker");
                 for (int number = 0; number < 2; number++)
@@ -77,9 +91,14 @@ final class TakeoverTest {
                 step("replaced the name servers", traffic);
                 traffic.finish();
                 ordered.finish();
+                byTurns.finish();
+                unusual.requireAllAt(cluster);
                 step("finished", traffic);
 
                 assertThat(traffic.failuresNotInFlightAt(killedAt)).isEmpty();
+                assertThat(ordered.failures()).isEmpty();
+                assertThat(byTurns.failuresOutside(pausedAt, movedAt)).isEmpty();
+                step("sends that failed in the pause", byTurns.failures().size());
                 others.finish();
             }
         }

@@ -84,11 +84,19 @@ public final class Application implements AutoCloseable {
     public static Application start(Clients clients, Map<Kind, String> topics) throws MQClientException {
         var application = new Application(clients);
         int stream = 0;
-        for (var topic : topics.entrySet()) application.start(topic.getKey(), topic.getValue(), stream++);
+        for (var topic : topics.entrySet()) application.start(topic.getKey(), topic.getValue(), stream++, List.of());
         return application;
     }
 
-    private void start(Kind kind, String topic, int stream) throws MQClientException {
+    /// Ordered messages that two producers send by turns, each after the other's acknowledgement. The caller closes
+    /// `others`.
+    public static Application startByTurns(Clients clients, Clients others, String topic) throws MQClientException {
+        var application = new Application(clients);
+        application.start(Kind.ORDERED, topic, 0, List.of(RecordingProducer.of(others.producer())));
+        return application;
+    }
+
+    private void start(Kind kind, String topic, int stream, List<RecordingProducer> partners) throws MQClientException {
         MessageListenerOrderly orderly = (batch, _) -> {
             batch.forEach(this::take);
             return ConsumeOrderlyStatus.SUCCESS;
@@ -103,8 +111,10 @@ public final class Application implements AutoCloseable {
         var producer = kind == Kind.TRANSACTIONAL
                 ? clients.transactionProducer(Clients.unique("pg"), new CommittedWhenAsked())
                 : clients.producer();
-        var recording = RecordingProducer.of(producer);
+        var all = Stream.concat(Stream.of(RecordingProducer.of(producer)), partners.stream())
+                .toList();
         sending.launch(topic, number -> {
+            var recording = all.get(number / KEYS % all.size());
             LockSupport.parkNanos(Duration.ofMillis(kind.pauseMillis).toNanos());
             var id = new SentMessageId(run, kind == Kind.ORDERED ? FIRST_KEY + number % KEYS : stream, number);
             var message = new Message(topic, MessageBody.of(id, MessageBody.MINIMUM_BYTES));
@@ -168,6 +178,12 @@ public final class Application implements AutoCloseable {
     /// client may let those wait for their time-out (docs/failover.md).
     public List<String> failuresNotInFlightAt(long nanos) {
         return told(sending.failed().filter(sent -> sent.beganNanos() - nanos > 0 || sent.endedNanos() - nanos < 0));
+    }
+
+    /// The same without the sends that ended between these moments.
+    public List<String> failuresOutside(long fromNanos, long toNanos) {
+        return told(
+                sending.failed().filter(sent -> sent.endedNanos() - fromNanos < 0 || sent.endedNanos() - toNanos > 0));
     }
 
     private static List<String> told(Stream<SentMessage> failed) {

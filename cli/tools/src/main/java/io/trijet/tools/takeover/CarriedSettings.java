@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.takeover;
+
+import io.trijet.protocol.text.Units;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The settings of brokers that change what applications see, compared under RocketMQ's names. Pure.
+final class CarriedSettings {
+    /// `key` is its name here, `usual` its default. Unless it `isLive`, it takes a node's file and a restart.
+    private record Known(String name, String key, String usual, boolean isLive) {}
+
+    private static final String RETENTION = "fileReservedTime";
+    private static final String LEVELS = "messageDelayLevel";
+    private static final List<Known> ALL = List.of(
+            new Known("autoCreateSubscriptionGroup", "auto-create-groups", "true", true),
+            new Known("autoCreateTopicEnable", "auto-create-topics", "true", true),
+            new Known(RETENTION, "retention", "72", true),
+            new Known("maxMessageSize", "max-message", "4194304", false),
+            new Known(
+                    LEVELS, "message-delay-level", "1s 5s 10s 30s 1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 20m 30m 1h 2h", false),
+            new Known("timerMaxDelaySec", "max-delay", "259200", true),
+            new Known("transactionCheckInterval", "transaction-check-interval", "30000", true),
+            new Known("transactionCheckMax", "transaction-check-max", "15", true),
+            new Known("transactionTimeOut", "transaction-timeout", "6000", true));
+
+    /// What `copy` does about a difference.
+    enum Remedy {
+        CARRIED,
+        /// Somebody has chosen the value here.
+        IF_REPLACING,
+        /// It needs a restart, the old brokers disagree, or it would delete messages.
+        BY_HAND
+    }
+
+    /// `there` is the value of the first old broker that differs.
+    record Difference(String name, String there, Remedy remedy, String why) {}
+
+    private CarriedSettings() {}
+
+    /// `here` may lack any: then it has the default.
+    static List<Difference> between(Collection<Map<String, String>> oldBrokers, Map<String, String> here) {
+        var differences = new ArrayList<Difference>();
+        for (var known : ALL) {
+            var own = here.getOrDefault(known.name, known.usual);
+            var theirs = oldBrokers.stream()
+                    .filter(broker -> broker.containsKey(known.name))
+                    .map(broker -> broker.getOrDefault(known.name, "").strip())
+                    .distinct()
+                    .toList();
+            theirs.stream()
+                    .filter(value -> !isSame(known, value, own))
+                    .findFirst()
+                    .ifPresent(value -> differences.add(difference(known, theirs, value, own)));
+        }
+        return differences;
+    }
+
+    private static Difference difference(Known known, List<String> theirs, String there, String own) {
+        var values = String.join(" or ", theirs) + " there, " + own + " here: ";
+        boolean isShorter = known.name.equals(RETENTION)
+                && (there + own).matches("[0-9]{2,18}")
+                && Long.parseLong(there) < Long.parseLong(own);
+        if (!known.isLive)
+            return new Difference(
+                    known.name,
+                    there,
+                    Remedy.BY_HAND,
+                    values + "set " + known.key + " in each node's file, and restart them");
+        if (theirs.size() > 1 || isShorter)
+            return new Difference(
+                    known.name, there, Remedy.BY_HAND, values + "choose with trijet config set " + known.key + "=...");
+        return isSame(known, own, known.usual)
+                ? new Difference(known.name, there, Remedy.CARRIED, values + "copy carries it over")
+                : new Difference(known.name, there, Remedy.IF_REPLACING, values + "copy --replace carries it over");
+    }
+
+    private static boolean isSame(Known known, String one, String other) {
+        if (!known.name.equals(LEVELS)) return one.equalsIgnoreCase(other);
+        Function<String, List<Duration>> levels =
+                text -> Stream.of(text.split(" +", -1)).map(Units::duration).toList();
+        try {
+            return levels.apply(one).equals(levels.apply(other));
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+}
