@@ -31,6 +31,7 @@
     <module>core/shard</module>
     <module>core/broker</module>
     <module>core/session</module>
+    <module>core/mirror</module>
     <module>node/runtime</module>
     <module>node/config</module>
     <module>node/entrance</module>
@@ -98,6 +99,7 @@
       <dependency><groupId>io.trijet</groupId><artifactId>shard</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>session</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.trijet</groupId><artifactId>mirror</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>runtime</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.trijet</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>

@@ -8,6 +8,7 @@
   <dependencies>
     <dependency><groupId>io.trijet</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>mirror</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-client</artifactId></dependency>

@@ -74,7 +74,7 @@ public final class RemotingClient implements Closeable {
         out.write(request(code, id, fields, body, caller));
         out.flush();
         while (true) {
-            var frame = read();
+            var frame = read(in, address, caller);
             if (frame.isResponse() && frame.opaque() == id) return frame;
         }
     }
@@ -90,7 +90,7 @@ public final class RemotingClient implements Closeable {
         return FrameCodec.encode(caller.sign(request)).toArray(ValueLayout.JAVA_BYTE);
     }
 
-    private Frame read() throws IOException {
+    static Frame read(DataInputStream in, Address address, CallerIdentity caller) throws IOException {
         try {
             int declared = in.readInt();
             var bytes = new byte[FrameCodec.frameBytes(declared, Limits.DEFAULT)];

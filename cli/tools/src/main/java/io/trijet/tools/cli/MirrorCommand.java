@@ -1,21 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.mirror.Mirror;
+import io.trijet.mirror.MirrorSite;
+import io.trijet.mirror.QueueStatus;
+import io.trijet.mirror.SiteException;
+import io.trijet.protocol.text.Units;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import io.trijet.tools.mirror.Mirror;
 import io.trijet.tools.mirror.MirrorMetrics;
-import io.trijet.tools.mirror.MirrorSite;
-import io.trijet.tools.mirror.QueueStatus;
-import io.trijet.tools.wire.ClusterAdmin;
+import io.trijet.tools.mirror.MirrorRuntime;
 import io.trijet.tools.wire.OwnCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,12 +32,6 @@ import picocli.CommandLine.Option;
             "It goes on where it was when it is started again. docs/mirror.md has the details."
         })
 public final class MirrorCommand implements Callable<Integer> {
-    private static final Duration TELLS_EVERY = Duration.ofSeconds(10);
-    private static final Duration LOOKS_EVERY = Duration.ofSeconds(30);
-    private static final Duration POLL = Duration.ofMillis(200);
-    private static final int TRIES = 5;
-    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
-
     @Mixin
     private Output output = new Output();
 
@@ -72,6 +68,12 @@ public final class MirrorCommand implements Callable<Integer> {
             paramLabel = "N",
             description = "copy no faster (default: as fast as it goes)")
     private long bytesPerSecond;
+
+    @Option(
+            names = "--interval",
+            paramLabel = "TIME",
+            description = "how often it reports, and copies the groups' progress (default: ${DEFAULT-VALUE})")
+    private String interval = "10s";
 
     @Option(names = "--once", description = "end as soon as nothing waits to be copied")
     private boolean once;
@@ -139,77 +141,48 @@ public final class MirrorCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         var wish = Failure.checked(
-                () -> new Mirror.Wish(name, topics, groups, bytesPerSecond),
+                () -> new Mirror.Wish(name, topics, groups, bytesPerSecond, Units.duration(interval)),
                 "trijet mirror --help explains the options");
-        try (var mirror = Mirror.start(site(from, fromUser), site(to, toUser), wish, output::tell)) {
-            var hook = Thread.ofPlatform().unstarted(mirror::close);
-            Runtime.getRuntime().addShutdownHook(hook);
-            try {
-                if (patiently(mirror::look) == 0) output.tell("no topic of the source matches yet: " + topics);
-                run(mirror);
-            } finally {
-                removeHook(hook);
-            }
-        }
-        return ExitCode.DONE;
-    }
-
-    private static void removeHook(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            // It runs already.
+        try (var runtime = new MirrorRuntime()) {
+            var mirror =
+                    new Mirror(wish, site(runtime, from, fromUser), site(runtime, to, toUser), runtime, new Telling());
+            runtime.start(once ? mirror::runOnce : mirror::run).get();
+            return ExitCode.DONE;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof SiteException known) throw failure(known);
+            throw new IllegalStateException(e.getCause());
         }
     }
 
-    private void run(Mirror mirror) throws Failure, InterruptedException {
-        long toldNanos = System.nanoTime();
-        long lookedNanos = toldNanos;
-        while (!(once && mirror.isCaughtUp())) {
-            Thread.sleep(POLL);
-            long now = System.nanoTime();
-            if (now - toldNanos < TELLS_EVERY.toNanos()) continue;
-            toldNanos = now;
-            if (now - lookedNanos >= LOOKS_EVERY.toNanos()) {
-                lookedNanos = now;
-                attempt(mirror::look);
-            }
-            attempt(() -> {
-                mirror.copyProgress();
-                return 0;
-            });
-            tell(mirror.status());
+    private static Failure failure(SiteException cause) {
+        return switch (cause.kind()) {
+            case UNREACHABLE ->
+                new Failure(
+                        ExitCode.UNREACHABLE,
+                        cause.why(),
+                        "are both clusters up, and are --from and --to their name servers?",
+                        cause);
+            case BUSY -> new Failure(ExitCode.TRY_AGAIN, cause.why(), "try again in a moment", cause);
+            case FORBIDDEN ->
+                new Failure(
+                        ExitCode.REFUSED,
+                        cause.why(),
+                        "name users who may, with --from-user-file and --to-user-file",
+                        cause);
+            case NOT_FOUND, REFUSED ->
+                new Failure(ExitCode.REFUSED, cause.why(), "mend that, or leave it out of --topics or --groups", cause);
+        };
+    }
+
+    private final class Telling implements Mirror.Listener {
+        @Override
+        public void note(String text) {
+            output.tell(text);
         }
-        tell(mirror.status());
-        // Nobody copies it later, so whoever takes over must hear if it fails.
-        patiently(() -> {
-            mirror.copyProgress();
-            return 0;
-        });
-    }
 
-    /// An election, or the route of a new topic, is waited for.
-    private static int patiently(Step step) throws Failure, InterruptedException {
-        for (int left = TRIES - 1; ; left--) {
-            try {
-                return step.take();
-            } catch (Failure e) {
-                if (left == 0) throw e;
-                Thread.sleep(BETWEEN_TRIES);
-            }
-        }
-    }
-
-    private interface Step {
-        int take() throws Failure, InterruptedException;
-    }
-
-    /// A cluster that cannot be asked now is asked again later: copying goes on.
-    private void attempt(Step step) throws InterruptedException {
-        try {
-            step.take();
-        } catch (Failure e) {
-            output.tell("trijet: " + e.getMessage());
+        @Override
+        public void report(long askedNanos, List<QueueStatus> queues) {
+            tell(queues);
         }
     }
 
@@ -225,11 +198,10 @@ public final class MirrorCommand implements Callable<Integer> {
         }
     }
 
-    private static MirrorSite site(String nameServers, Optional<Path> userFile) throws Failure {
-        var addresses = Connections.parseNameServers(nameServers);
-        if (userFile.isEmpty()) return new MirrorSite(nameServers, new ClusterAdmin(addresses), OwnCredentials.hook());
-        var user = CredentialsFile.read(userFile.get());
-        return new MirrorSite(
-                nameServers, new ClusterAdmin(addresses, OwnCredentials.identityOf(user)), OwnCredentials.hookOf(user));
+    private static MirrorSite site(MirrorRuntime runtime, String nameServers, Optional<Path> userFile) throws Failure {
+        var user = userFile.isEmpty()
+                ? OwnCredentials.identity()
+                : OwnCredentials.identityOf(CredentialsFile.read(userFile.get()));
+        return runtime.site(Connections.parseNameServers(nameServers), user);
     }
 }

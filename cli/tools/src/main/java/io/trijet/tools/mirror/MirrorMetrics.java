@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.mirror;
 
+import io.trijet.mirror.QueueStatus;
 import io.trijet.protocol.text.PlainLine;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -69,6 +69,14 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return leaders;
     }
 
+    /// The broker names that have no leader now.
+    public List<String> leaderless() throws Failure {
+        return info().ownBrokers().stream()
+                .filter(broker -> !broker.addresses().containsKey(0L))
+                .map(BrokerAddresses::brokerName)
+                .toList();
+    }
+
     private List<BrokerAddresses> ledBrokers() throws Failure {
         long began = System.nanoTime();
         while (true) {

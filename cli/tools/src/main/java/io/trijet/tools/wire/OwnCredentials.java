@@ -57,8 +57,7 @@ public final class OwnCredentials {
         return identityOf(Optional.of(user));
     }
 
-    /// The same for the official client.
-    public static RPCHook hookOf(Credentials user) {
+    private static RPCHook hookOf(Credentials user) {
         return new AclClientRPCHook(new SessionCredentials(user.user(), user.secret()));
     }
 

@@ -3,6 +3,7 @@ package io.trijet.tools.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.mirror.QueueStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

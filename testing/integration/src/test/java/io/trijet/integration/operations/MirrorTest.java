@@ -4,12 +4,16 @@ package io.trijet.integration.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.client.GrpcClients;
 import io.trijet.integration.client.Received;
 import io.trijet.integration.cluster.SharedCluster;
 import io.trijet.integration.cluster.TestCluster;
+import io.trijet.mirror.Mirror;
+import io.trijet.mirror.MirrorSite;
+import io.trijet.mirror.QueueStatus;
 import io.trijet.protocol.Permission;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
@@ -17,8 +21,7 @@ import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.cli.Connections;
 import io.trijet.tools.cli.MirrorCommand;
 import io.trijet.tools.exit.ExitCode;
-import io.trijet.tools.mirror.Mirror;
-import io.trijet.tools.mirror.MirrorSite;
+import io.trijet.tools.mirror.MirrorRuntime;
 import io.trijet.tools.wire.ClusterAdmin;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.rocketmq.client.apis.consumer.FilterExpression;
 import org.apache.rocketmq.client.apis.message.MessageView;
@@ -284,29 +288,41 @@ final class MirrorTest {
     @Test
     void messages_wait_while_the_destination_is_down_and_their_number_is_unknown_while_the_source_is()
             throws Exception {
+        var waiting = new AtomicReference<List<Long>>(List.of());
+        var listener = new Mirror.Listener() {
+            @Override
+            public void note(String text) {
+                told.append(text);
+            }
+
+            @Override
+            public void report(long askedNanos, List<QueueStatus> queues) {
+                waiting.set(queues.stream().map(QueueStatus::waiting).toList());
+            }
+        };
         try (var first = TestCluster.of(ClusterMode.SINGLE, 1).start();
                 var second = TestCluster.of(ClusterMode.SINGLE, 1).start();
                 var clients = new Clients(first.namesrv());
-                var mirror =
-                        Mirror.start(site(first), site(second), new Mirror.Wish("cut", topic, group, 0), _ -> {})) {
+                var runtime = new MirrorRuntime()) {
             first.createTopic(topic, 1);
-            mirror.look();
-            TestCluster.await("nothing to wait").until(mirror::isCaughtUp);
+            var wish = new Mirror.Wish("cut", topic, group, 0, Duration.ofMillis(200));
+            var end = runtime.start(
+                    new Mirror(wish, site(runtime, first), site(runtime, second), runtime, listener)::run);
+            TestCluster.await("nothing to wait").until(() -> List.of(0L).equals(waiting.get()));
 
             second.kill("n0");
             send(clients, "a", 30);
-            TestCluster.await("all to wait")
-                    .until(() -> mirror.status().getFirst().waiting() == 30);
-            assertThat(mirror.status().getFirst().behindMillis()).isPositive();
+            TestCluster.await("all to wait").until(() -> List.of(30L).equals(waiting.get()));
 
             first.kill("n0");
             TestCluster.await("their number to be unknown")
-                    .until(() -> mirror.status().getFirst().waiting() == -1);
+                    .until(() -> List.of(-1L).equals(waiting.get()));
+            assertThat(end).isNotDone();
         }
     }
 
-    private static MirrorSite site(TestCluster cluster) throws Exception {
-        return new MirrorSite(cluster.namesrv(), Connections.admin(cluster.namesrv()), null);
+    private static MirrorSite site(MirrorRuntime runtime, TestCluster cluster) throws Exception {
+        return runtime.site(Connections.parseNameServers(cluster.namesrv()), CallerIdentity.ANONYMOUS);
     }
 
     @Test

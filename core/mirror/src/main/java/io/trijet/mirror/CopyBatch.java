@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import io.trijet.protocol.message.BatchBody;
+import io.trijet.protocol.message.MessageSysFlag;
+import io.trijet.protocol.message.StoredMessage;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.zip.InflaterInputStream;
+
+/// The copies of some originals, as one send. Pure.
+///
+/// A send has one `sysFlag`, which says whether its bodies are compressed. They stay as they are where all agree. Else
+/// those in zlib, the clients' default, are unpacked, so that a mix of small and large messages is not sent one by one.
+record CopyBatch(List<StoredMessage> originals, List<BatchBody.Part> parts, int sysFlag) {
+    /// Brokers take 4 MiB by default.
+    static final int MOST_BYTES = 1 << 20;
+
+    private static final int COMPRESSION = MessageSysFlag.COMPRESSED | MessageSysFlag.COMPRESSION_MASK;
+    /// Version 4 clients name no type.
+    private static final Set<Integer> ZLIB = Set.of(MessageSysFlag.COMPRESSED, MessageSysFlag.COMPRESSED | 3 << 8);
+
+    /// Of the first of these, and of as many after it as go with it.
+    static CopyBatch of(List<StoredMessage> waiting, Function<StoredMessage, CopyMark> mark) {
+        boolean isMixed =
+                waiting.stream().map(CopyBatch::compression).distinct().count() > 1;
+        var parts = new ArrayList<BatchBody.Part>();
+        int sysFlag = 0;
+        long bytes = 0;
+        for (var original : waiting) {
+            var plain = isMixed && ZLIB.contains(compression(original))
+                    ? unpacked(original.body())
+                    : Optional.<MemorySegment>empty();
+            int its = plain.isPresent() ? 0 : compression(original);
+            var part = new BatchBody.Part(
+                    original.flag(), plain.orElse(original.body()), CopyProperties.of(original, mark.apply(original)));
+            bytes += BatchBody.size(List.of(part));
+            if (!parts.isEmpty() && (its != sysFlag || bytes > MOST_BYTES)) break;
+            sysFlag = its;
+            parts.add(part);
+        }
+        return new CopyBatch(List.copyOf(waiting.subList(0, parts.size())), parts, sysFlag);
+    }
+
+    private static int compression(StoredMessage message) {
+        return (message.sysFlag() & MessageSysFlag.COMPRESSED) == 0 ? 0 : message.sysFlag() & COMPRESSION;
+    }
+
+    /// Empty if it is no zlib after all, or would be larger than a batch.
+    private static Optional<MemorySegment> unpacked(MemorySegment body) {
+        try (var in = new InflaterInputStream(new ByteArrayInputStream(body.toArray(ValueLayout.JAVA_BYTE)))) {
+            var plain = in.readNBytes(MOST_BYTES + 1);
+            return plain.length == 0 || plain.length > MOST_BYTES
+                    ? Optional.empty()
+                    : Optional.of(MemorySegment.ofArray(plain));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    long bytes() {
+        return BatchBody.size(parts);
+    }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.message.StoredMessage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/// The properties of a copy: keys, tag and those of the application, with the `CopyMark`. Pure.
+final class CopyProperties {
+    /// On a copy whose properties were too large with the mark: how many of the largest it lacks.
+    static final String LEFT_OUT = "MIRRORED_LEFT_OUT";
+    /// Leaves room for what the destination adds.
+    static final int MOST_BYTES = MessageProperties.MAX_BYTES - 256;
+
+    /// What brokers and clients note about the original: a delay, for example, is over (RocketMQ: `MessageConst`).
+    private static final Set<String> OF_THE_ORIGINAL = Set.of("""
+1ST_POP_TIME ARRIVE_TIME BORN_TIMESTAMP BUYER_ID CLUSTER CONSUME_START_TIME CORRECTION_FLAG CORRELATION_ID
+DELAY DLQ_ORIGIN_MESSAGE_ID DLQ_ORIGIN_TOPIC DUP_INFO EXTEND_UNIQ_INFO INNER_MULTI_DISPATCH
+INNER_MULTI_QUEUE_OFFSET INSTANCE_ID MAX_OFFSET MAX_RECONSUME_TIMES MIN_OFFSET MQ2_FLAG MSG_REGION MSG_TYPE
+ORIGIN_GROUP ORIGIN_MESSAGE_ID PGROUP POP_CK POP_CK_OFFSET PUSH_REPLY_TIME REAL_QID REAL_TOPIC
+RECONSUME_TIME REPLY_TO_CLIENT RETRY_TOPIC TIMER_DELAY_LEVEL TIMER_DELAY_MS TIMER_DELAY_SEC
+TIMER_DELIVER_MS TIMER_DEL_UNIQKEY TIMER_DEQUEUE_MS TIMER_ENQUEUE_MS TIMER_OUT_MS TIMER_ROLL_TIMES TRACE_ON
+TRANSFER_FLAG TRAN_MSG TRAN_PREPARED_QUEUE_OFFSET TRIJET_SENDER TTL WAIT _SYS_MSG_PRIORITY_ __BORNHOST
+__CRC32# __LITE_TOPIC MIRRORED_FROM MIRRORED_TOPIC MIRRORED_SENT_AT MIRRORED_STORED_AT MIRRORED_LEFT_OUT
+""".split("\\s+"));
+
+    private CopyProperties() {}
+
+    static MessageProperties of(StoredMessage original, CopyMark mark) {
+        var kept = new LinkedHashMap<String, String>();
+        original.properties().forEach((name, value) -> {
+            if (!OF_THE_ORIGINAL.contains(name)) kept.put(name, value);
+        });
+        var marks = mark.on(original);
+        var all = encoded(kept).plus(marks);
+        if (all.encodedBytes() <= MOST_BYTES) return all;
+        var bySize = new ArrayList<>(kept.keySet());
+        bySize.sort(Comparator.comparingInt(
+                name -> name.length() + kept.getOrDefault(name, "").length()));
+        int count = kept.size();
+        for (int over = all.encodedBytes() + LEFT_OUT.length() + 8 - MOST_BYTES; over > 0 && !kept.isEmpty(); ) {
+            var name = bySize.removeLast();
+            over -= name.length() + String.valueOf(kept.remove(name)).length() + 2;
+        }
+        return encoded(kept).plus(marks.with(LEFT_OUT, Integer.toString(count - kept.size())));
+    }
+
+    private static MessageProperties encoded(Map<String, String> properties) {
+        var editor = MessageProperties.NONE.edit();
+        properties.forEach(editor::setFromClient);
+        return editor.build();
+    }
+}

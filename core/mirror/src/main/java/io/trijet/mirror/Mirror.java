@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.trijet.protocol.name.Names;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Running copy of one cluster's topics in another. It keeps nothing of its own: all that a start needs is in the two
+/// clusters.
+public final class Mirror {
+    /// So many queues hold messages at a time, each about 1 MiB.
+    private static final int QUEUES_AT_ONCE = 64;
+    private static final int INTERVALS_BETWEEN_LOOKS = 3;
+    /// An election is waited for.
+    private static final int TRIES = 10;
+    private static final long BETWEEN_TRIES_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
+
+    /// `name` tells mirrors apart. `topics` and `groups` are names with `*`, separated by commas. `bytesPerSecond` may
+    /// be 0: as fast as it goes. Once in each `interval` it reports, and copies the groups' progress.
+    public record Wish(String name, String topics, String groups, long bytesPerSecond, Duration interval) {
+        public Wish {
+            if (!name.matches("[A-Za-z0-9_-]{1,64}"))
+                throw new IllegalArgumentException(
+                        "a mirror's name has 1 to 64 letters, digits, - and _, was '" + name + "'");
+            if (bytesPerSecond < 0)
+                throw new IllegalArgumentException("the limit must not be negative, was " + bytesPerSecond);
+            if (interval.toNanos() < POLL_NANOS)
+                throw new IllegalArgumentException(
+                        "the interval must be at least 200ms, was " + interval.toMillis() + "ms");
+        }
+    }
+
+    /// Hears how it goes.
+    public interface Listener {
+        /// What an operator should know.
+        void note(String text);
+
+        /// Every queue of the source. Whatever was acknowledged there before `askedNanos` is copied or counted as
+        /// waiting,
+        /// unless the number is unknown.
+        void report(long askedNanos, List<QueueStatus> queues);
+    }
+
+    private final Wish wish;
+    private final MirrorTimer timer;
+    private final Listener listener;
+    private final TopicPairing watch;
+    private final ProgressCopier progress;
+    private final CompletableFuture<Void> end = new CompletableFuture<>();
+    private final long startedMillis;
+    /// Rounds that change something take turns.
+    private final Turns looking = new Turns(1);
+    private final Turns translating = new Turns(1);
+
+    public Mirror(Wish wish, MirrorSite source, MirrorSite destination, MirrorTimer timer, Listener listener) {
+        this.wish = wish;
+        this.timer = timer;
+        this.listener = listener;
+        startedMillis = timer.wallMillis();
+        var group = Names.MIRROR_GROUP_PREFIX + wish.name;
+        var parts = new MirrorParts(
+                wish.name,
+                new SiteQueues(new SiteCalls(source), group),
+                new SiteQueues(new SiteCalls(destination), group + "-target"),
+                timer,
+                listener::note);
+        var shared = new QueueCopier.Shared(parts, new Turns(QUEUES_AT_ONCE), new Throttle(wish.bytesPerSecond, timer));
+        watch = new TopicPairing(shared, NamePattern.of(wish.topics), copier -> supervise(copier.run()));
+        progress = new ProgressCopier(parts, NamePattern.of(wish.groups));
+    }
+
+    /// Never succeeds. It fails with a `SiteException` if it cannot begin, and with any other exception that it meets.
+    public CompletableFuture<Void> run() {
+        supervise(begin());
+        return end;
+    }
+
+    /// Succeeds when the source has nothing that is not copied, and the groups' progress is safe at the destination. It
+    /// fails with a `SiteException` if that progress cannot be copied: nobody does it later.
+    public CompletableFuture<Void> runOnce() {
+        supervise(begin().thenCompose(_ -> Steps.until(this::isCaughtUp))
+                .thenCompose(_ -> patiently(TRIES, () -> copyProgress(true)))
+                .thenCompose(_ -> Steps.all(copiers(), QueueCopier::commit))
+                .thenRun(() -> end.complete(null)));
+        return end;
+    }
+
+    private void supervise(CompletableFuture<?> work) {
+        var _ = work.exceptionally(failure -> {
+            end.completeExceptionally(failure);
+            return null;
+        });
+    }
+
+    private CompletableFuture<Void> begin() {
+        var _ = end.whenComplete((_, _) -> copiers().forEach(QueueCopier::stop));
+        return patiently(TRIES, this::look).thenRun(() -> {
+            if (watch.topics().isEmpty()) listener.note("no topic of the source matches yet: " + wish.topics);
+            long interval = wish.interval.toNanos();
+            every(INTERVALS_BETWEEN_LOOKS * interval, this::look);
+            every(interval, () -> copyProgress(false));
+            every(interval, () -> Steps.all(copiers(), QueueCopier::commit).thenAccept(_ -> {}));
+            every(interval, this::report);
+        });
+    }
+
+    /// A cluster that cannot be asked now is asked again later: copying goes on.
+    private void every(long nanos, Supplier<CompletableFuture<Void>> work) {
+        supervise(Steps.during(
+                () -> !end.isDone(),
+                () -> timer.after(nanos)
+                        .thenCompose(_ -> end.isDone()
+                                ? Steps.done()
+                                : Steps.orElse(work.get(), failure -> {
+                                    listener.note("trijet: " + failure.why());
+                                    return Steps.done();
+                                }))));
+    }
+
+    private CompletableFuture<Void> patiently(int tries, Supplier<CompletableFuture<Void>> work) {
+        return Steps.orElse(work.get(), failure -> {
+            if (tries == 1 || failure.kind() == SiteException.Kind.FORBIDDEN) throw failure;
+            return timer.after(BETWEEN_TRIES_NANOS).thenCompose(_ -> patiently(tries - 1, work));
+        });
+    }
+
+    private CompletableFuture<Void> look() {
+        return looking.take(watch::look);
+    }
+
+    private CompletableFuture<Void> copyProgress(boolean isLast) {
+        return translating.take(() -> progress.copy(watch.topics(), isLast));
+    }
+
+    private List<QueueCopier> copiers() {
+        return watch.topics().stream()
+                .flatMap(topic -> topic.copiers().values().stream())
+                .toList();
+    }
+
+    /// It looks once more, for queues that have come meanwhile.
+    private CompletableFuture<Optional<Boolean>> isCaughtUp() {
+        return timer.after(POLL_NANOS).thenCompose(_ -> {
+            if (!copiers().stream().allMatch(QueueCopier::isIdle)) return completedFuture(Optional.empty());
+            return patiently(TRIES, this::look)
+                    .thenCompose(_ -> {
+                        var unpaired = watch.topics().stream()
+                                .flatMap(topic -> topic.unpaired().stream())
+                                .findFirst();
+                        if (unpaired.isPresent())
+                            throw new SiteException(
+                                    SiteException.Kind.REFUSED,
+                                    "the destination has no queue for " + MirrorParts.text(unpaired.get()));
+                        return measure();
+                    })
+                    .thenApply(report -> {
+                        if (report.queues.stream().anyMatch(queue -> queue.waiting() != 0)) return Optional.empty();
+                        listener.report(report.askedNanos, report.queues);
+                        return Optional.of(true);
+                    });
+        });
+    }
+
+    private record Report(long askedNanos, List<QueueStatus> queues) {}
+
+    private CompletableFuture<Void> report() {
+        return measure().thenAccept(report -> listener.report(report.askedNanos, report.queues));
+    }
+
+    private CompletableFuture<Report> measure() {
+        long askedNanos = timer.nanos();
+        var unpaired = watch.topics().stream()
+                .flatMap(topic -> topic.unpaired().stream())
+                .map(queue -> new QueueStatus(
+                        queue.topic(),
+                        queue.brokerName(),
+                        queue.queueId(),
+                        0,
+                        0,
+                        -1,
+                        timer.wallMillis() - startedMillis,
+                        0,
+                        0,
+                        "the destination has no queue for it yet"))
+                .toList();
+        return Steps.all(copiers(), QueueCopier::status)
+                .thenApply(paired -> new Report(
+                        askedNanos,
+                        Stream.concat(paired.stream(), unpaired.stream()).toList()));
+    }
+}

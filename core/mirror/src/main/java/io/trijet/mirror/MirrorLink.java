@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import io.trijet.environment.Address;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import java.lang.foreign.MemorySegment;
+import java.util.concurrent.CompletableFuture;
+
+/// The connections of a mirror to the nodes of one cluster.
+public interface MirrorLink {
+    /// A request with its time-out.
+    record Call(int code, Fields fields, MemorySegment body, long timeoutNanos) {}
+
+    /// Completes later, on the mirror's thread, with a frame that stays valid. Without an answer it fails with a
+    /// `SiteException`; the request may be carried out all the same, also later.
+    CompletableFuture<Frame> ask(Address to, Call call);
+}

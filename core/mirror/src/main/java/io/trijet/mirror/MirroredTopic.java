@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.body.TopicConfig;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/// One topic of a mirror: its queues at both sites, and a copier for each of the source's that has a pair.
+final class MirroredTopic {
+    private final String name;
+    private final SortedMap<MessageQueue, QueueCopier> copiers = new TreeMap<>();
+    private final Map<MessageQueue, CopyIndex> indexes = new HashMap<>();
+    private SortedMap<String, Integer> source = new TreeMap<>();
+    private SortedMap<String, Integer> destination = new TreeMap<>();
+    private QueuePairs pairs = QueuePairs.NONE;
+
+    MirroredTopic(String name) {
+        this.name = name;
+    }
+
+    /// The number of queues that can be read, on each broker name that has any.
+    static SortedMap<String, Integer> counts(SortedMap<String, TopicConfig> byBroker) {
+        var counts = new TreeMap<String, Integer>();
+        byBroker.forEach((broker, topic) -> {
+            if (topic.readQueues() > 0) counts.put(broker, topic.readQueues());
+        });
+        return counts;
+    }
+
+    String name() {
+        return name;
+    }
+
+    void atSource(SortedMap<String, Integer> counts) {
+        source = counts;
+    }
+
+    void atDestination(SortedMap<String, Integer> counts) {
+        destination = counts;
+    }
+
+    /// The pairs that it needs now, given those that the destination has recorded.
+    QueuePairs wanted(QueuePairs recorded) {
+        return (recorded.count() > pairs.count() ? recorded : pairs).extended(source, destination);
+    }
+
+    /// Returns the copiers that are new, and have yet to run. Those of queues that are gone are stopped; a broker name
+    /// that is not listed may only be down.
+    List<QueueCopier> pair(QueuePairs agreed, QueueCopier.Shared shared) {
+        pairs = agreed;
+        copiers.entrySet().removeIf(entry -> {
+            var from = entry.getKey();
+            boolean isOver = from.queueId() >= source.getOrDefault(from.brokerName(), Integer.MAX_VALUE)
+                    || !pairs.of(from).equals(Optional.of(entry.getValue().to()));
+            if (isOver) entry.getValue().stop();
+            return isOver;
+        });
+        var added = new ArrayList<QueueCopier>();
+        for (var from : unpaired())
+            pairs.of(from).ifPresent(to -> {
+                added.add(new QueueCopier(shared, from, to, index(to)));
+                copiers.put(from, added.getLast());
+            });
+        return added;
+    }
+
+    /// The source's queues that nothing copies.
+    List<MessageQueue> unpaired() {
+        return queues(source).stream()
+                .filter(queue -> !copiers.containsKey(queue))
+                .toList();
+    }
+
+    List<MessageQueue> targets() {
+        return queues(destination);
+    }
+
+    private List<MessageQueue> queues(SortedMap<String, Integer> counts) {
+        return counts.entrySet().stream()
+                .flatMap(broker -> IntStream.range(0, broker.getValue())
+                        .mapToObj(id -> new MessageQueue(name, broker.getKey(), id)))
+                .toList();
+    }
+
+    /// The pairs of a mirror in the other direction that has recorded none.
+    QueuePairs usualWayBack() {
+        return QueuePairs.NONE.extended(/* source= */ destination, /* destination= */ source);
+    }
+
+    CopyIndex index(MessageQueue target) {
+        return indexes.computeIfAbsent(target, _ -> new CopyIndex());
+    }
+
+    SortedMap<MessageQueue, QueueCopier> copiers() {
+        return copiers;
+    }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.name.Names;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/// Copies the progress of all consumer groups that are wanted. One round at a time.
+final class ProgressCopier {
+    private static final int GROUPS_AT_ONCE = 8;
+    private static final int QUEUES_AT_ONCE = 32;
+
+    private final MirrorParts parts;
+    private final NamePattern wanted;
+    private final Map<String, OffsetTranslator> groups = new HashMap<>();
+    private final Turns groupTurns = new Turns(GROUPS_AT_ONCE);
+    private final Turns queueTurns = new Turns(QUEUES_AT_ONCE);
+
+    ProgressCopier(MirrorParts parts, NamePattern wanted) {
+        this.parts = parts;
+        this.wanted = wanted;
+    }
+
+    /// A group that is refused does not keep the others back, and fails the round in the end. `isLast`: somebody takes
+    /// over after it.
+    CompletableFuture<Void> copy(List<MirroredTopic> topics, boolean isLast) {
+        var source = parts.source().calls();
+        return new PairRegistry(source)
+                .read()
+                .thenCompose(waysBack -> new SiteCatalog(source).groups().thenCompose(all -> {
+                    var chosen = all.stream()
+                            .filter(group ->
+                                    !group.name().startsWith(Names.MIRROR_GROUP_PREFIX) && wanted.matches(group.name()))
+                            .toList();
+                    groups.keySet()
+                            .retainAll(chosen.stream().map(GroupConfig::name).collect(Collectors.toSet()));
+                    var round = new OffsetTranslator.Round(topics, waysBack, queueTurns, isLast);
+                    return Steps.all(chosen, group -> groupTurns.take(() -> copy(group, round)));
+                }))
+                .thenAccept(_ -> {});
+    }
+
+    private CompletableFuture<Void> copy(GroupConfig group, OffsetTranslator.Round round) {
+        var progress = groups.computeIfAbsent(group.name(), name -> new OffsetTranslator(parts, name));
+        return Steps.orElse(progress.copy(group, round), failure -> {
+            throw new SiteException(
+                    failure.kind(), "the progress of group " + group.name() + " is not copied: " + failure.why());
+        });
+    }
+}

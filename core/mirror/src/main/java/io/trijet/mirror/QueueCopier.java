@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.message.StoredMessage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/// Copies one queue to another, in order: one send at a time, and the next only after its acknowledgement.
+///
+/// After any failure it drops what it has read, and asks its `ResumePoint`. It holds messages only during its turn, so
+/// a thousand queues need no more memory than a few.
+final class QueueCopier {
+    private static final long RESTS_AFTER_TROUBLE_NANOS = Duration.ofSeconds(1).toNanos();
+    /// A broker may answer at once where it should wait.
+    private static final long RESTS_AFTER_NOTHING_NANOS = Duration.ofMillis(100).toNanos();
+    private static final long COMMITS_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final int MOST_AT_ONCE = 8_192;
+
+    /// What all copiers of a mirror share.
+    record Shared(MirrorParts parts, Turns turns, Throttle throttle) {}
+
+    private final MirrorParts parts;
+    private final Shared shared;
+    private final MessageQueue from;
+    private final MessageQueue to;
+    private final CopyIndex index;
+    private final ResumePoint resume;
+    private final Backlog backlog;
+    /// All before it is copied; negative until that is known.
+    private long nextOffset = -1;
+    private boolean isSure;
+    private long seenEnd;
+    private int mostAtOnce = MOST_AT_ONCE;
+    private long copiedCount;
+    private long copiedBytes;
+    private long goneCount;
+    private long goneTo;
+    private long succeededMillis;
+    private String trouble = "";
+    private long committedOffset = -1;
+    private long committedNanos;
+    private boolean isStopped;
+
+    /// `index` is shared by all that copy to that queue.
+    QueueCopier(Shared shared, MessageQueue from, MessageQueue to, CopyIndex index) {
+        this.shared = shared;
+        this.from = from;
+        this.to = to;
+        this.index = index;
+        parts = shared.parts;
+        resume = new ResumePoint(parts, from, to);
+        backlog = new Backlog(parts, from);
+        committedNanos = parts.timer().nanos();
+    }
+
+    /// Until `stop`.
+    CompletableFuture<Void> run() {
+        return Steps.during(
+                () -> !isStopped,
+                () -> Steps.orElse(
+                        step().thenCompose(_ ->
+                                parts.timer().nanos() - committedNanos > COMMITS_EVERY_NANOS ? commit() : Steps.done()),
+                        this::failed));
+    }
+
+    void stop() {
+        isStopped = true;
+    }
+
+    private CompletableFuture<Void> step() {
+        if (!isSure)
+            return shared.turns.take(resume::find).thenAccept(offset -> {
+                nextOffset = offset;
+                seenEnd = offset;
+                isSure = true;
+            });
+        if (nextOffset < seenEnd)
+            return shared.turns.take(() -> parts.source().read(from, nextOffset).thenCompose(this::got));
+        // Only a queue that was just read waits for messages: the others have a success to tell first.
+        var asked = succeededMillis > 0 && trouble.isEmpty()
+                ? parts.source().await(from, nextOffset)
+                : parts.source().read(from, nextOffset);
+        return asked.thenCompose(pulled -> {
+            if (pulled.messages().isEmpty()) return got(pulled);
+            seenEnd = pulled.nextOffset();
+            return shared.turns.isFree() ? shared.turns.take(() -> got(pulled)) : Steps.done();
+        });
+    }
+
+    /// A leader that is gone has a successor soon.
+    private CompletableFuture<Void> failed(SiteException failure) {
+        trouble = failure.why();
+        isSure = false;
+        return parts.timer().after(RESTS_AFTER_TROUBLE_NANOS);
+    }
+
+    private CompletableFuture<Void> got(SiteQueues.Pulled pulled) {
+        seenEnd = pulled.end();
+        if (!pulled.messages().isEmpty())
+            return gather(pulled).thenCompose(this::copy).thenRun(this::succeeded);
+        // A replica that does not lead tells the queue's beginning, but moves nobody.
+        if (pulled.begin() > nextOffset) {
+            goneCount += Math.max(0, pulled.begin() - Math.max(nextOffset, goneTo));
+            goneTo = nextOffset = pulled.begin();
+        } else if (pulled.isMoved()) {
+            throw new SiteException(
+                    SiteException.Kind.BUSY, "the source does not have offset " + nextOffset + " any more");
+        } else {
+            nextOffset = Math.max(nextOffset, pulled.nextOffset());
+        }
+        succeeded();
+        return parts.timer().after(RESTS_AFTER_NOTHING_NANOS);
+    }
+
+    private void succeeded() {
+        trouble = "";
+        succeededMillis = parts.timer().wallMillis();
+    }
+
+    /// Reads on while more waits and a batch has room.
+    private CompletableFuture<List<StoredMessage>> gather(SiteQueues.Pulled first) {
+        var read = new ArrayList<>(first.messages());
+        long[] bytes = {bytes(read)};
+        return Steps.during(
+                        () -> after(read) < seenEnd && bytes[0] < CopyBatch.MOST_BYTES && read.size() < mostAtOnce,
+                        () -> parts.source().read(from, after(read)).thenAccept(pulled -> {
+                            seenEnd = pulled.messages().isEmpty() ? after(read) : pulled.end();
+                            read.addAll(pulled.messages());
+                            bytes[0] += bytes(pulled.messages());
+                        }))
+                .thenApply(_ -> read);
+    }
+
+    private static long after(List<StoredMessage> messages) {
+        return messages.getLast().queueOffset() + 1;
+    }
+
+    private static long bytes(List<StoredMessage> messages) {
+        return messages.stream().mapToLong(StoredMessage::storedBytes).sum();
+    }
+
+    /// What is a copy itself stays where it is: else two mirrors would send it to and fro.
+    private CompletableFuture<Void> copy(List<StoredMessage> read) {
+        var left = read.stream()
+                .filter(message -> CopyMark.of(message).isEmpty())
+                .collect(Collectors.toCollection(ArrayList::new));
+        return Steps.during(() -> !left.isEmpty(), () -> {
+                    var batch = CopyBatch.of(left.subList(0, Math.min(mostAtOnce, left.size())), this::mark);
+                    left.subList(0, batch.parts().size()).clear();
+                    return shared.throttle.take(batch.bytes()).thenCompose(_ -> send(batch));
+                })
+                .thenRun(() -> nextOffset = after(read));
+    }
+
+    private CopyMark mark(StoredMessage original) {
+        return new CopyMark(parts.name(), from.brokerName(), from.queueId(), original.queueOffset());
+    }
+
+    /// After each failure it sends half as many at once: the destination may take only smaller requests.
+    private CompletableFuture<Void> send(CopyBatch batch) {
+        int count = batch.parts().size();
+        return Steps.orElse(parts.destination().send(to, batch, parts.timer().wallMillis()), failure -> {
+                    mostAtOnce = Math.max(1, count / 2);
+                    throw failure;
+                })
+                .thenAccept(offset -> {
+                    mostAtOnce = Math.min(MOST_AT_ONCE, count == mostAtOnce ? count + 1 + count / 2 : mostAtOnce);
+                    sent(batch, offset);
+                });
+    }
+
+    private void sent(CopyBatch batch, long firstOffset) {
+        var originals = batch.originals();
+        for (int i = 0; i < originals.size(); i++) {
+            index.add(firstOffset + i, mark(originals.get(i)));
+            if (batch.parts().get(i).properties().contains(CopyProperties.LEFT_OUT))
+                parts.notes()
+                        .accept("warning: the copy of offset "
+                                + originals.get(i).queueOffset() + " of " + MirrorParts.text(from)
+                                + " lacks its largest properties: with the mirror's own they exceed 32 KiB");
+        }
+        var last = originals.getLast();
+        resume.copied(new QueueScan.Entry(
+                firstOffset + originals.size() - 1, last.storeTimestamp(), Optional.of(mark(last))));
+        nextOffset = after(originals);
+        copiedCount += originals.size();
+        copiedBytes += bytes(originals);
+    }
+
+    /// So that the source shows how far the mirror is. If it fails, the copies at the destination say the same.
+    CompletableFuture<Void> commit() {
+        if (nextOffset == committedOffset) return Steps.done();
+        committedNanos = parts.timer().nanos();
+        return Steps.orElse(parts.source().commit(parts.source().reader(), from, nextOffset), _ -> completedFuture(-1L))
+                .thenAccept(offset -> committedOffset = offset);
+    }
+
+    CompletableFuture<QueueStatus> status() {
+        return backlog.measure(() -> nextOffset)
+                .thenApply(lag -> new QueueStatus(
+                        from.topic(),
+                        from.brokerName(),
+                        from.queueId(),
+                        copiedCount,
+                        copiedBytes,
+                        lag.waiting(),
+                        lag.behindMillis(),
+                        succeededMillis,
+                        goneCount,
+                        trouble));
+    }
+
+    /// True if it knows of nothing that waits.
+    boolean isIdle() {
+        return isSure && succeededMillis > 0 && nextOffset >= seenEnd;
+    }
+
+    MessageQueue to() {
+        return to;
+    }
+
+    /// Offset in the source up to which all is copied; negative before that is known.
+    long copiedTo() {
+        return nextOffset;
+    }
+}

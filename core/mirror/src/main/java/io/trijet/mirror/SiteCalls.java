@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.trijet.environment.Address;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.BrokerAddresses;
+import io.trijet.protocol.body.ClusterInfo;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.json.MalformedJsonException;
+import io.trijet.protocol.message.MalformedMessageException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/// Brings requests to the name servers of one cluster and to the leaders of its broker names. It asks who leads when it
+/// does not know, and forgets a leader that fails.
+final class SiteCalls {
+    static final long TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long NAME_SERVER_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private final MirrorSite site;
+    private final SortedMap<String, Address> leaders = new TreeMap<>();
+    private CompletableFuture<List<String>> asking = completedFuture(List.of());
+    private int nameServer;
+
+    /// Reads an answer; may throw what decoders throw.
+    interface Reading<T> {
+        T of(Frame answer);
+    }
+
+    SiteCalls(MirrorSite site) {
+        this.site = site;
+    }
+
+    List<Address> nameServers() {
+        return site.nameServers();
+    }
+
+    /// All broker names, also those without a leader, as a name server knows them now.
+    CompletableFuture<List<String>> brokerNames() {
+        if (asking.isDone()) asking = askNameServers(nameServers().size());
+        return asking;
+    }
+
+    private CompletableFuture<List<String>> askNameServers(int left) {
+        var asked = nameServer(
+                nameServers().get(nameServer),
+                RequestCode.GET_BROKER_CLUSTER_INFO,
+                Fields.NONE,
+                answer -> learn(ClusterInfo.fromJson(Json.read(answer.body()))));
+        return Steps.orElse(asked, failure -> {
+            turnToNextNameServer();
+            return left > 1 ? askNameServers(left - 1) : CompletableFuture.failedFuture(failure);
+        });
+    }
+
+    private void turnToNextNameServer() {
+        nameServer = (nameServer + 1) % nameServers().size();
+    }
+
+    private List<String> learn(ClusterInfo info) {
+        leaders.clear();
+        for (var broker : info.ownBrokers()) {
+            var leader = broker.addresses().get(0L);
+            if (leader != null) leaders.put(broker.brokerName(), Address.parse(leader));
+        }
+        if (leaders.isEmpty()) throw new SiteException(SiteException.Kind.BUSY, "no broker name has a leader");
+        if (leaders.size() < info.ownBrokers().size()) turnToNextNameServer();
+        return info.ownBrokers().stream()
+                .map(BrokerAddresses::brokerName)
+                .sorted()
+                .toList();
+    }
+
+    <T> CompletableFuture<T> nameServer(Address address, int code, Fields fields, Reading<T> reading) {
+        return ask(
+                address,
+                new MirrorLink.Call(code, fields, Response.NO_BODY, NAME_SERVER_TIMEOUT_NANOS),
+                Set.of(),
+                reading);
+    }
+
+    /// A request without a body, which names the broker name.
+    <T> CompletableFuture<T> leader(String broker, int code, Fields.Builder fields, Reading<T> reading) {
+        return leader(
+                broker,
+                new MirrorLink.Call(code, fields.add("bname", broker).build(), Response.NO_BODY, TIMEOUT_NANOS),
+                Set.of(),
+                reading);
+    }
+
+    /// Answers with the `expected` codes are read like a success.
+    <T> CompletableFuture<T> leader(String broker, MirrorLink.Call call, Set<Integer> expected, Reading<T> reading) {
+        var known = leaders.containsKey(broker) ? Steps.done() : brokerNames();
+        return known.thenCompose(_ -> {
+            var leader = leaders.get(broker);
+            if (leader == null) throw new SiteException(SiteException.Kind.BUSY, "nobody leads " + broker);
+            return Steps.orElse(ask(leader, call, expected, reading), failure -> {
+                if (failure.kind() != SiteException.Kind.NOT_FOUND) leaders.remove(broker, leader);
+                throw failure;
+            });
+        });
+    }
+
+    private <T> CompletableFuture<T> ask(Address to, MirrorLink.Call call, Set<Integer> expected, Reading<T> reading) {
+        return site.link().ask(to, call).thenApply(answer -> {
+            if (answer.code() != ResponseCode.SUCCESS && !expected.contains(answer.code()))
+                throw SiteException.of(to, call.code(), answer);
+            try {
+                return reading.of(answer);
+            } catch (MalformedJsonException | MalformedMessageException | IllegalArgumentException e) {
+                throw new SiteException(
+                        SiteException.Kind.REFUSED,
+                        "the answer of " + to + " to request " + call.code() + " is malformed: " + e.getMessage());
+            }
+        });
+    }
+
+    static long number(Frame answer, String field) {
+        return Long.parseLong(String.valueOf(answer.fields().get(field)));
+    }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import io.trijet.environment.Address;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.ResponseCode;
+import java.util.Objects;
+
+/// A cluster did not do what it was asked. It is the only failure that a mirror outlives.
+public final class SiteException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    /// What kind of failure it is.
+    public enum Kind {
+        UNREACHABLE,
+        BUSY,
+        NOT_FOUND,
+        FORBIDDEN,
+        REFUSED
+    }
+
+    private final Kind kind;
+
+    public SiteException(Kind kind, String message) {
+        super(message, null, false, false);
+        this.kind = kind;
+    }
+
+    /// Of an answer that is no success.
+    static SiteException of(Address from, int request, Frame answer) {
+        var kind = switch (answer.code()) {
+            case ResponseCode.SYSTEM_BUSY,
+                    ResponseCode.SERVICE_NOT_AVAILABLE,
+                    ResponseCode.SLAVE_NOT_AVAILABLE,
+                    ResponseCode.FLUSH_DISK_TIMEOUT,
+                    ResponseCode.FLUSH_SLAVE_TIMEOUT,
+                    ResponseCode.GO_AWAY -> Kind.BUSY;
+            case ResponseCode.TOPIC_NOT_EXIST,
+                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST,
+                    ResponseCode.QUERY_NOT_FOUND -> Kind.NOT_FOUND;
+            case ResponseCode.NO_PERMISSION -> Kind.FORBIDDEN;
+            default -> Kind.REFUSED;
+        };
+        var remark = Objects.requireNonNullElse(answer.remark(), "")
+                .lines()
+                .findFirst()
+                .orElse("");
+        return new SiteException(
+                kind, from + " answered request " + request + " with " + answer.code() + ": " + remark);
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    public String why() {
+        return String.valueOf(getMessage());
+    }
+}

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.PullSysFlag;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.body.Subscription;
+import io.trijet.protocol.message.BatchBody;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.protocol.name.Names;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// Requests about the queues of one cluster. It reads as consumer group `reader`.
+record SiteQueues(SiteCalls calls, String reader) {
+    /// Brokers return fewer by default.
+    private static final int MOST_MESSAGES = 1_000;
+    private static final long WAIT_MILLIS = 15_000;
+    private static final long PULL_TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
+    /// A send has time for a link of 50 KB/s.
+    private static final long NANOS_PER_BYTE = 20_000;
+    private static final Set<Integer> NO_MESSAGES =
+            Set.of(ResponseCode.PULL_NOT_FOUND, ResponseCode.PULL_RETRY_IMMEDIATELY, ResponseCode.PULL_OFFSET_MOVED);
+
+    /// The answer to a pull. `end` is the queue's, as far as the replica that answered has it. `isMoved`: the offset
+    /// that was asked for is none of the queue's.
+    record Pulled(List<StoredMessage> messages, long nextOffset, long begin, long end, boolean isMoved) {}
+
+    /// The offsets of a queue. All that was acknowledged before it was asked for lies below `end`.
+    record Extent(long begin, long end) {}
+
+    CompletableFuture<Pulled> read(MessageQueue queue, long offset) {
+        return pull(queue, offset, MOST_MESSAGES, 0);
+    }
+
+    CompletableFuture<Pulled> readOne(MessageQueue queue, long offset) {
+        return pull(queue, offset, 1, 0);
+    }
+
+    /// Waits some seconds if there is nothing from there on yet.
+    CompletableFuture<Pulled> await(MessageQueue queue, long offset) {
+        return pull(queue, offset, MOST_MESSAGES, WAIT_MILLIS);
+    }
+
+    private CompletableFuture<Pulled> pull(MessageQueue queue, long offset, int most, long waitMillis) {
+        var fields = about(queue)
+                .add("bname", queue.brokerName())
+                .add("consumerGroup", reader)
+                .add("queueOffset", offset)
+                .add("maxMsgNums", most)
+                .add("sysFlag", PullSysFlag.SUBSCRIPTION | (waitMillis > 0 ? PullSysFlag.SUSPEND : 0))
+                .add("commitOffset", 0)
+                .add("suspendTimeoutMillis", waitMillis)
+                .add("subscription", "*")
+                .add("subVersion", 0)
+                .add("expressionType", Subscription.TAG);
+        var call = new MirrorLink.Call(RequestCode.PULL_MESSAGE, fields.build(), Response.NO_BODY, PULL_TIMEOUT_NANOS);
+        return calls.leader(
+                queue.brokerName(),
+                call,
+                NO_MESSAGES,
+                answer -> new Pulled(
+                        MessageCodec.decodeAll(answer.body()),
+                        SiteCalls.number(answer, "nextBeginOffset"),
+                        SiteCalls.number(answer, "minOffset"),
+                        SiteCalls.number(answer, "maxOffset"),
+                        answer.code() == ResponseCode.PULL_OFFSET_MOVED));
+    }
+
+    QueueScan scan(MessageQueue queue) {
+        return new QueueScan(offset -> read(queue, offset)
+                .thenApply(pulled -> new QueueScan.Page(
+                        pulled.messages.stream().map(CopyMark::entry).toList(), pulled.nextOffset)));
+    }
+
+    /// Returns the offset of the first.
+    CompletableFuture<Long> send(MessageQueue queue, CopyBatch batch, long nowMillis) {
+        var first = batch.parts().getFirst();
+        // A batch is larger than its message, which may be as large as the destination allows.
+        boolean isBatch = batch.parts().size() > 1;
+        var properties = (isBatch ? MessageProperties.NONE : first.properties()).with(PropertyNames.WAIT, "true");
+        var fields = Fields.builder()
+                .add("a", reader)
+                .add("b", queue.topic())
+                .add("c", Names.TEMPLATE_TOPIC)
+                .add("d", 1)
+                .add("e", queue.queueId())
+                .add("f", batch.sysFlag())
+                .add("g", nowMillis)
+                .add("h", first.flag())
+                .add("i", properties.encodedText())
+                .add("j", 0)
+                .add("k", false)
+                .add("m", isBatch)
+                .add("n", queue.brokerName());
+        var body = isBatch ? BatchBody.encode(batch.parts()) : first.body();
+        var call = new MirrorLink.Call(
+                isBatch ? RequestCode.SEND_BATCH_MESSAGE : RequestCode.SEND_MESSAGE_V2,
+                fields.build(),
+                body,
+                SiteCalls.TIMEOUT_NANOS + body.byteSize() * NANOS_PER_BYTE);
+        return calls.leader(queue.brokerName(), call, Set.of(), answer -> SiteCalls.number(answer, "queueOffset"));
+    }
+
+    CompletableFuture<Long> end(MessageQueue queue) {
+        return offset(queue, RequestCode.GET_MAX_OFFSET, about(queue));
+    }
+
+    CompletableFuture<Extent> extent(MessageQueue queue) {
+        return offset(queue, RequestCode.GET_MIN_OFFSET, about(queue)).thenCombine(end(queue), Extent::new);
+    }
+
+    /// Of the first message that was stored at that time or later.
+    CompletableFuture<Long> offsetAt(MessageQueue queue, long epochMillis) {
+        return offset(
+                queue, RequestCode.SEARCH_OFFSET_BY_TIMESTAMP, about(queue).add("timestamp", epochMillis));
+    }
+
+    /// Where the group goes on; -1 if it has never said.
+    CompletableFuture<Long> committed(String group, MessageQueue queue) {
+        var fields = about(queue).add("consumerGroup", group).add("setZeroIfNotFound", false);
+        return Steps.orIf(offset(queue, RequestCode.QUERY_CONSUMER_OFFSET, fields), SiteException.Kind.NOT_FOUND, -1L);
+    }
+
+    /// The answer comes before the offset is safe; that of `committed` does not.
+    CompletableFuture<Long> commit(String group, MessageQueue queue, long offset) {
+        return calls.leader(
+                queue.brokerName(),
+                RequestCode.UPDATE_CONSUMER_OFFSET,
+                about(queue).add("consumerGroup", group).add("commitOffset", offset),
+                _ -> offset);
+    }
+
+    private CompletableFuture<Long> offset(MessageQueue queue, int code, Fields.Builder fields) {
+        return calls.leader(queue.brokerName(), code, fields, answer -> SiteCalls.number(answer, "offset"));
+    }
+
+    private static Fields.Builder about(MessageQueue queue) {
+        return Fields.builder().add("topic", queue.topic()).add("queueId", queue.queueId());
+    }
+}

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import java.util.concurrent.CompletableFuture;
+
+/// Limit of the bytes a second that all copiers send together.
+final class Throttle {
+    private final long bytesPerSecond;
+    private final MirrorTimer timer;
+    private long freeAtNanos;
+
+    /// 0: no limit.
+    Throttle(long bytesPerSecond, MirrorTimer timer) {
+        this.bytesPerSecond = bytesPerSecond;
+        this.timer = timer;
+        freeAtNanos = timer.nanos();
+    }
+
+    /// Completes when these may be sent.
+    CompletableFuture<Void> take(long bytes) {
+        if (bytesPerSecond == 0) return Steps.done();
+        long now = timer.nanos();
+        long begin = freeAtNanos - now > 0 ? freeAtNanos : now;
+        freeAtNanos = begin + Math.round(bytes * 1e9 / bytesPerSecond);
+        return timer.after(begin - now);
+    }
+}

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.trijet.protocol.name.Names;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/// Finds the topics and queues that are to be copied, pairs them, and has their copiers run. A pair is recorded at the
+/// destination before anything is copied by it.
+final class TopicPairing {
+    private final QueueCopier.Shared shared;
+    private final MirrorParts parts;
+    private final NamePattern wanted;
+    private final Consumer<QueueCopier> runner;
+    private final TopicCopier creator;
+    private final PairRegistry registry;
+    private final SortedMap<String, MirroredTopic> topics = new TreeMap<>();
+    private boolean isRefusalTold;
+
+    TopicPairing(QueueCopier.Shared shared, NamePattern wanted, Consumer<QueueCopier> runner) {
+        this.shared = shared;
+        this.wanted = wanted;
+        this.runner = runner;
+        parts = shared.parts();
+        creator = new TopicCopier(new SiteCatalog(parts.destination().calls()), parts.notes());
+        registry = new PairRegistry(parts.destination().calls());
+    }
+
+    List<MirroredTopic> topics() {
+        return List.copyOf(topics.values());
+    }
+
+    /// One at a time. Queues are known, and reported, also if the destination does not answer.
+    CompletableFuture<Void> look() {
+        return new SiteCatalog(parts.source().calls())
+                .topics()
+                .thenCompose(all -> {
+                    all.entrySet()
+                            .removeIf(topic -> !isWanted(topic.getKey())
+                                    || MirroredTopic.counts(topic.getValue()).isEmpty());
+                    forgetAllBut(all.keySet());
+                    all.forEach((name, byBroker) ->
+                            topics.computeIfAbsent(name, MirroredTopic::new).atSource(MirroredTopic.counts(byBroker)));
+                    var configs = all.values().stream()
+                            .map(byBroker -> byBroker.firstEntry().getValue())
+                            .toList();
+                    return creator.ensure(configs);
+                })
+                .thenCompose(there -> registry.read().thenCompose(recorded -> {
+                    var left = new ArrayDeque<>(topics.values());
+                    for (var topic : left)
+                        topic.atDestination(MirroredTopic.counts(there.getOrDefault(topic.name(), new TreeMap<>())));
+                    return Steps.during(() -> !left.isEmpty(), () -> pair(left.remove(), recorded));
+                }));
+    }
+
+    private boolean isWanted(String name) {
+        return wanted.matches(name)
+                && !Names.isSystemTopic(name)
+                && !Names.isRetryTopic(name)
+                && !Names.isDeadLetterTopic(name);
+    }
+
+    private void forgetAllBut(Set<String> names) {
+        for (var topic : topics()) {
+            if (names.contains(topic.name())) continue;
+            parts.notes()
+                    .accept("warning: the source does not list topic " + topic.name()
+                            + " any more: it is not copied until it does");
+            topic.copiers().values().forEach(QueueCopier::stop);
+            topics.remove(topic.name());
+        }
+    }
+
+    private CompletableFuture<Void> pair(MirroredTopic topic, Map<String, QueuePairs> all) {
+        var key = PairRegistry.key(topic.name(), parts.name());
+        var recorded = all.getOrDefault(key, QueuePairs.NONE);
+        var pairs = topic.wanted(recorded);
+        boolean isKnown =
+                pairs.equals(recorded) || (isRefusalTold && topic.unpaired().isEmpty());
+        var written = isKnown ? completedFuture(true) : Steps.orElse(registry.write(key, pairs), this::notRecorded);
+        return written.thenRun(() -> topic.pair(pairs, shared).forEach(runner));
+    }
+
+    /// Mirrors of earlier versions needed no such permission.
+    private CompletableFuture<Boolean> notRecorded(SiteException failure) {
+        if (failure.kind() == SiteException.Kind.UNREACHABLE || failure.kind() == SiteException.Kind.BUSY)
+            throw failure;
+        if (!isRefusalTold)
+            parts.notes()
+                    .accept(
+                            "warning: the destination does not record which queue is copied to which (" + failure.why()
+                                    + "). A mirror that starts after either cluster has grown may pair them anew, and then messages of one queue overtake each other");
+        isRefusalTold = true;
+        return completedFuture(false);
+    }
+}

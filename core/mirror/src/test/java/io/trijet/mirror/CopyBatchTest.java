@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.environment.Address;
+import io.trijet.protocol.message.MessageProperties;
+import io.trijet.protocol.message.MessageSysFlag;
+import io.trijet.protocol.message.StoredMessage;
+import io.trijet.protocol.message.WireHost;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.DeflaterOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CopyBatchTest {
+    private static final int ZLIB = MessageSysFlag.COMPRESSED | 3 << 8;
+    private static final int ZSTD = MessageSysFlag.COMPRESSED | 2 << 8;
+    private static final CopyMark MARK = new CopyMark("site", "broker-a", 3, 41);
+
+    private static StoredMessage message(String topic, int sysFlag, byte[] body, MessageProperties properties) {
+        var host = WireHost.of(new Address("10.0.0.1", 1));
+        return new StoredMessage(
+                topic,
+                3,
+                41,
+                0,
+                7,
+                sysFlag,
+                1_000,
+                host,
+                1_200,
+                host,
+                0,
+                0,
+                0,
+                MemorySegment.ofArray(body),
+                properties,
+                body.length);
+    }
+
+    private static StoredMessage message(int sysFlag, byte[] body) {
+        return message("orders", sysFlag, body, MessageProperties.NONE);
+    }
+
+    private static StoredMessage zipped(int plainBytes) throws IOException {
+        var packed = new ByteArrayOutputStream();
+        try (var out = new DeflaterOutputStream(packed)) {
+            out.write(new byte[plainBytes]);
+        }
+        return message(ZLIB, packed.toByteArray());
+    }
+
+    private static CopyBatch batch(StoredMessage... originals) {
+        return CopyBatch.of(List.of(originals), _ -> MARK);
+    }
+
+    private static MessageProperties copied(Map<String, String> properties) {
+        return batch(message("orders", 0, new byte[1], MessageProperties.of(properties)))
+                .parts()
+                .getFirst()
+                .properties();
+    }
+
+    @Test
+    void a_copy_has_what_the_application_gave_the_original_and_says_where_it_is_from() {
+        var copy = copied(Map.of("KEYS", "k1", "TAGS", "t", "UNIQ_KEY", "unique", "colour", "green"));
+        var all = new HashMap<String, String>();
+        copy.forEach(all::put);
+        assertThat(all)
+                .isEqualTo(Map.of(
+                        "KEYS",
+                        "k1",
+                        "TAGS",
+                        "t",
+                        "UNIQ_KEY",
+                        "unique",
+                        "colour",
+                        "green",
+                        "MIRRORED_FROM",
+                        "site/broker-a/3/41",
+                        "MIRRORED_TOPIC",
+                        "orders",
+                        "MIRRORED_SENT_AT",
+                        "1000",
+                        "MIRRORED_STORED_AT",
+                        "1200"));
+        assertThat(CopyMark.of(message("orders", 0, new byte[1], copy))).contains(MARK);
+        assertThat(batch(message(0, new byte[1])).parts().getFirst().flag()).isEqualTo(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"DELAY", "TIMER_DELAY_MS", "TIMER_DELIVER_MS", "TRAN_MSG", "PGROUP", "INNER_MULTI_DISPATCH"})
+    void what_happened_to_the_original_does_not_happen_to_the_copy_again(String name) {
+        assertThat(copied(Map.of(name, "5")).contains(name)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-", "a/b/c", "a/b/x/1", "a/b/1/2/3"})
+    void a_message_without_a_whole_mark_is_no_copy(String text) {
+        assertThat(CopyMark.of(message("orders", 0, new byte[1], MessageProperties.NONE.with(CopyMark.PLACE, text))))
+                .isEmpty();
+    }
+
+    @Test
+    void a_message_that_an_application_made_of_a_copy_with_all_its_properties_is_an_original() {
+        assertThat(CopyMark.of(message("invoices", 0, new byte[1], copied(Map.of()))))
+                .isEmpty();
+    }
+
+    @Test
+    void properties_that_leave_no_room_for_the_mark_lose_their_largest() {
+        var copy = copied(Map.of("small", "x", "large", "y".repeat(32_700)));
+        assertThat(copy.get("small")).contains("x");
+        assertThat(copy.get(CopyProperties.LEFT_OUT)).contains("1");
+        assertThat(copy.encodedBytes()).isLessThan(CopyProperties.MOST_BYTES);
+    }
+
+    @Test
+    void compressed_bodies_stay_as_they_are_unless_they_are_among_plain_ones() throws IOException {
+        var alike = batch(zipped(500_000), zipped(500_000), zipped(500_000));
+        assertThat(alike.sysFlag()).isEqualTo(ZLIB);
+        assertThat(alike.parts()).hasSize(3);
+
+        var mixed = batch(zipped(500_000), message(0, new byte[1]), zipped(500_000), zipped(500_000));
+        assertThat(mixed.sysFlag()).isZero();
+        assertThat(mixed.parts()).extracting(part -> part.body().byteSize()).containsExactly(500_000L, 1L, 500_000L);
+    }
+
+    @Test
+    void a_body_that_cannot_be_unpacked_begins_another_send() throws IOException {
+        var plain = message(0, new byte[1]);
+        for (var packed :
+                List.of(message(ZSTD, new byte[9]), message(ZLIB, new byte[9]), zipped(CopyBatch.MOST_BYTES + 1))) {
+            assertThat(batch(plain, packed).originals()).containsExactly(plain);
+            assertThat(batch(packed, plain).sysFlag()).isEqualTo(packed.sysFlag());
+        }
+    }
+
+    @Test
+    void a_message_that_is_larger_than_a_batch_goes_alone() {
+        assertThat(batch(message(0, new byte[4 << 20]), message(0, new byte[1])).parts())
+                .hasSize(1);
+    }
+}
