@@ -9,6 +9,7 @@
     <dependency><groupId>io.trijet</groupId><artifactId>shard</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>broker</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>session</artifactId></dependency>
+    <dependency><groupId>io.trijet</groupId><artifactId>mirror</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>world</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
   </dependencies>

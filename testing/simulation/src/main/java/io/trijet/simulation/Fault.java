@@ -89,6 +89,8 @@ enum Fault {
     /// A majority of the nodes is switched off, destroyed or cut off, and an operator recovers the others by force:
     /// also while they run on, and on both sides of a partition.
     LOST_MAJORITY,
+    /// Never drawn: two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
+    MIRROR,
     /// No fault, and never drawn: only plain messages, few of them, and small clusters, for many seeds in little time.
     LIGHT_LOAD;
 
@@ -133,7 +135,7 @@ enum Fault {
         return switch (this) {
             case OLD_COPY, ROT, ROT_LIVE, STALE_SECTOR, MISDIRECTED_WRITE, UNREADABLE_SECTOR ->
                 (mode == ReplicationMode.SYNC || mode == ReplicationMode.RAFT) && keepsPages;
-            case WIPE, CHANGE_VOTERS, ADD_SHARD, VERSION_5, USERS, ZONES, LOST_MAJORITY ->
+            case WIPE, CHANGE_VOTERS, ADD_SHARD, VERSION_5, USERS, ZONES, LOST_MAJORITY, MIRROR ->
                 mode == ReplicationMode.RAFT && keepsPages;
             case POWER_CUT, BLACKOUT, CRASH_IN_CALL, FORCE_ERROR, WRITE_ERROR, DISK_FULL -> keepsPages;
             case SLOW -> mode == ReplicationMode.RAFT;

@@ -88,6 +88,7 @@ final class FaultSchedule extends FaultSource {
                     VERSION_5,
                     USERS,
                     LOST_MAJORITY,
+                    MIRROR,
                     LIGHT_LOAD -> {}
             case PROMOTE -> {
                 if (chance.nextInt(3) == 0) injector.operator().promoteSomebody();

@@ -45,8 +45,8 @@ record RunPlan(
     private static final long MAX_SHORT_PAUSE = 8 * MILLI;
     private static final int MIN_SHORT_BODY = 512;
 
-    private static final long LIGHT_PAUSE = 50 * MILLI;
-    private static final int LIGHT_BODY = 4096;
+    private static final long LIGHT_PAUSE = 30 * MILLI;
+    private static final int LIGHT_BODY = 2048;
     private static final Set<Fault> COSTLY = Set.of(
             Fault.BACKUP,
             Fault.SECOND_CLUSTER,
@@ -149,14 +149,49 @@ record RunPlan(
                 links(chance),
                 links(chance).withLoss(0).withRepeat(0).withReorder(0),
                 faults);
+        if (faults.contains(Fault.MIRROR))
+            return plan.site(choice.nodes().orElse(3), plan.shards, plan.meanCalmNanos, faults);
         return plan.isLight() ? plan.lightened(choice.nodes().orElse(Math.min(nodes, 5))) : plan;
+    }
+
+    /// The plan of the other cluster of a run with `Fault.MIRROR`, which has another size, and faults at other times.
+    RunPlan secondSite(RandomGenerator chance) {
+        int itsShards = 1 + chance.nextInt(3);
+        var its = EnumSet.of(Fault.MIRROR);
+        for (var fault : faults) if (fault != Fault.ADD_SHARD && chance.nextInt(4) > 0) its.add(fault);
+        if (itsShards > 1 && chance.nextInt(3) == 0) its.add(Fault.ADD_SHARD);
+        return site(chance.nextBoolean() ? 1 : 3, itsShards, (400 + chance.nextInt(2_000)) * MILLI, its);
+    }
+
+    /// Nothing is deleted, so that every copy can be compared with its original.
+    private RunPlan site(int itsNodes, int itsShards, long itsCalmNanos, Set<Fault> its) {
+        return new RunPlan(
+                mode,
+                flush,
+                itsNodes,
+                itsShards,
+                8 * MIN_SHORT_SEGMENT,
+                Math.min(queues, 2),
+                1,
+                1,
+                maxBodyBytes,
+                pauseNanos,
+                faultNanos,
+                itsCalmNanos,
+                false,
+                restartsFast,
+                false,
+                RetentionPlan.EVERYTHING,
+                members,
+                clients,
+                its);
     }
 
     boolean isLight() {
         return faults.contains(Fault.LIGHT_LOAD);
     }
 
-    /// Bodies are large, so that retention still has something to delete.
+    /// Bodies are as large as in any run, so that retention still has something to delete.
     private RunPlan lightened(int fewerNodes) {
         return new RunPlan(
                 mode,
@@ -247,12 +282,17 @@ record RunPlan(
         if (world.random("zones").nextBoolean()) chosen.remove(Fault.ZONES);
         if (world.random("majority").nextInt(5) > 0 || !choice.with().isEmpty()) chosen.remove(Fault.LOST_MAJORITY);
         chosen.remove(Fault.LIGHT_LOAD);
+        chosen.remove(Fault.MIRROR);
         if (choice.with().contains(Fault.LIGHT_LOAD)) chosen.removeAll(COSTLY);
         for (var fault : choice.with()) if (fault.fits(mode, flush)) chosen.add(fault);
         if (choice.with().stream().anyMatch(Fault::needsNewVersion)) chosen.remove(Fault.UPGRADE);
         chosen.removeAll(choice.without());
+        if (chosen.contains(Fault.MIRROR)) chosen.retainAll(MirrorRun.FAULTS);
         if (chosen.contains(Fault.UPGRADE)) chosen.removeIf(Fault::needsNewVersion);
         if (chosen.contains(Fault.LOST_MAJORITY)) chosen.removeIf(Fault::needsMajority);
+        // Nodes that are added on both sides of a recovery get the same numbers, and then one side stops.
+        if (chosen.contains(Fault.LOST_MAJORITY) && !choice.with().contains(Fault.CHANGE_VOTERS))
+            chosen.remove(Fault.CHANGE_VOTERS);
         if (!chosen.contains(Fault.VERSION_5)) chosen.remove(Fault.USERS);
         // Most checks of these clients need to know when a message is visible again.
         else if (world.random("clocks of version 5").nextInt(4) > 0)

@@ -86,7 +86,9 @@ final class SimulationRun {
     static RunResult of(long seed, RunOptions choice) {
         var world = new World(seed);
         var plan = RunPlan.draw(world, choice);
-        return new SimulationRun(world, plan).run();
+        return plan.faults().contains(Fault.MIRROR)
+                ? new MirrorRun(world, plan).run()
+                : new SimulationRun(world, plan).run();
     }
 
     RunResult run() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Counts situations, seen by the simulator (`Situation`) and by the nodes (their fault metrics).
 final class Situations {
@@ -38,7 +39,9 @@ final class Situations {
     List<Situation> missing(Optional<ReplicationMode> mode) {
         return List.of(Situation.values()).stream()
                 .filter(situation -> times(situation) == 0)
-                .filter(situation -> mode.isEmpty() || situation.isPossible(mode.get()))
+                .filter(situation -> mode.map(Stream::of)
+                        .orElseGet(() -> Stream.of(ReplicationMode.values()))
+                        .anyMatch(situation::isPossible))
                 .toList();
     }
 

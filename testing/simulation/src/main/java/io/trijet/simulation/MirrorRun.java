@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.Metric;
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.replication.ReplicationMetric;
+import io.trijet.simulation.checker.MirrorHistory;
+import io.trijet.simulation.checker.MirrorKeepsAll;
+import io.trijet.simulation.checker.QueueId;
+import io.trijet.simulation.checker.Violation;
+import io.trijet.storage.StorageMetric;
+import io.trijet.world.World;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/// Runs one seed with `Fault.MIRROR`: two clusters with their own faults, and applications that work at the first,
+/// switch over to the second, and go back. Each switch is planned as the manual says, or the site is lost with what it
+/// has not copied. Both topics grow meanwhile.
+///
+/// In the end `MirrorKeepsAll` judges both directions. Each group must have consumed every message at one of the sites,
+/// and then have nothing left to read at the other.
+final class MirrorRun {
+    /// Those that the clusters may have.
+    static final Set<Fault> FAULTS = Set.of(
+            Fault.MIRROR,
+            Fault.KILL,
+            Fault.LEAVE,
+            Fault.POWER_CUT,
+            Fault.BLACKOUT,
+            Fault.CRASH_IN_CALL,
+            Fault.PAUSE,
+            Fault.CUT,
+            Fault.ISOLATE,
+            Fault.RESET,
+            Fault.DISK_FULL,
+            Fault.DISK_STALL,
+            Fault.SLOW,
+            Fault.ADD_SHARD);
+
+    private static final int MOST_VIOLATIONS = 5;
+    /// After so long an operator who waits for a mirror has the faults repaired.
+    private static final long WAITS_NANOS = 20 * RunPlan.SECOND;
+
+    private final World world;
+    private final RunPlan plan;
+    private final RandomGenerator chance;
+    private final Situations situations = new Situations();
+    private final List<Violation> violations = new ArrayList<>();
+    private final MirrorHistory history = new MirrorHistory();
+    private final MirroredSite first;
+    private final MirroredSite second;
+    private final SimulatedMirror there;
+    private final SimulatedMirror back;
+    private final MirroredProducer moving;
+    /// Sends to the site where the others are not, if mirrors run in both directions.
+    private final MirroredProducer local;
+    private final List<MirroredGroup> groups;
+    private final boolean isTwoWay;
+
+    MirrorRun(World world, RunPlan plan) {
+        this.world = world;
+        this.plan = plan;
+        chance = world.random("two sites");
+        var machines = List.of(new NodeId("there"), new NodeId("back"));
+        var cluster = new SimulatedCluster(world, plan, situations, this::violated);
+        first = new MirroredSite("A", cluster, machines);
+        second = new MirroredSite("B", cluster.another('s', "second", plan.secondSite(chance)), machines);
+        there = new SimulatedMirror(machines.getFirst(), first, second, history, this::violated);
+        back = new SimulatedMirror(machines.getLast(), second, first, history, this::violated);
+        moving = new MirroredProducer("moving", world, history);
+        local = new MirroredProducer("local", world, history);
+        groups = Stream.of(MirroredGroup.Kind.values())
+                .map(kind -> new MirroredGroup(kind, world))
+                .toList();
+        isTwoWay = chance.nextInt(3) == 0;
+    }
+
+    RunResult run() {
+        try {
+            perform();
+        } catch (Demands.Unmet unmet) {
+            var violation = unmet.violation();
+            violations.add(new Violation(
+                    violation.check(),
+                    "the mirrors said: " + there.lastWords() + "; " + back.lastWords() + "; " + unmet.getMessage()));
+        } catch (IOException | RuntimeException | AssertionError e) {
+            violations.add(new Violation("unexpected exception", ExceptionText.of(e) + " at " + world.nanos() + " ns"));
+        }
+        var figures = new RunFigures(
+                world.events(),
+                history.sent().size(),
+                count(ReplicationMetric.TERMS_OPENED),
+                count(StorageMetric.TAILS_CUT),
+                first.cluster().recoveries() + second.cluster().recoveries(),
+                world.nanos());
+        return new RunResult(world.seed(), plan, violations, Optional.empty(), situations, world.traceHash(), figures);
+    }
+
+    private long count(Metric metric) {
+        return Stream.of(first, second)
+                .mapToLong(site -> site.cluster().counts().getOrDefault(metric.name(), 0L))
+                .sum();
+    }
+
+    private void violated(Violation violation) {
+        if (violations.size() < MOST_VIOLATIONS) violations.add(violation);
+    }
+
+    private void perform() throws IOException {
+        first.form();
+        second.form();
+        first.create(plan.queues(), groups.stream().map(group -> GroupConfig.named(group.name())));
+        if (chance.nextBoolean()) second.create(1 + chance.nextInt(3), Stream.empty());
+        first.startFaults();
+        second.startFaults();
+        work(first, second, there, back);
+        if (second.queues().isEmpty())
+            await("the mirror creates the topic", () -> !second.queues().isEmpty());
+        leave(there, back);
+        work(second, first, back, there);
+        if (chance.nextBoolean()) bringLeftovers();
+        leave(back, there);
+        work(first, second, there, back);
+        repair();
+        judge();
+    }
+
+    /// The applications work at `here` for a third of the time with faults.
+    private void work(MirroredSite here, MirroredSite other, SimulatedMirror out, SimulatedMirror in) {
+        out.run();
+        if (isTwoWay) in.run();
+        local.sendTo(Optional.of(other).filter(_ -> isTwoWay));
+        moving.sendTo(Optional.of(here));
+        for (var group : groups) group.workAt(Optional.of(here));
+        long before = chance.nextLong(plan.faultNanos() / 3 + 1);
+        world.runFor(before);
+        if (chance.nextBoolean()) here.grow();
+        // While the mirror creates the topic, its request might come after the operator's.
+        if (other == first && chance.nextBoolean()) other.grow();
+        world.runFor(plan.faultNanos() / 3 - before);
+    }
+
+    /// The site is lost, and was cut off for a moment before. Or the applications stop, and the mirror copies the rest.
+    private void leave(SimulatedMirror out, SimulatedMirror in) {
+        boolean isLost = chance.nextBoolean();
+        situations.met(isLost ? Situation.SITE_LOST : Situation.SITE_LEFT_AS_PLANNED);
+        if (isLost) {
+            out.stop();
+            in.stop();
+            world.runFor(chance.nextLong(RunPlan.SECOND));
+        }
+        stopProducers();
+        stopConsumers();
+        if (!isLost) finish(out);
+    }
+
+    /// The first step of going back.
+    private void bringLeftovers() {
+        finish(there);
+        world.runFor(RunPlan.SECOND);
+    }
+
+    private void stopProducers() {
+        moving.sendTo(Optional.empty());
+        local.sendTo(Optional.empty());
+        first.demand("the producers stop", () -> moving.isIdle() && local.isIdle());
+    }
+
+    private void stopConsumers() {
+        for (var group : groups) group.workAt(Optional.empty());
+        first.demand("the consumers stop", () -> groups.stream().allMatch(MirroredGroup::isIdle));
+    }
+
+    private void finish(SimulatedMirror mirror) {
+        // It ends when nothing waits.
+        local.sendTo(Optional.empty());
+        mirror.runOnce();
+        await("a mirror with --once ends", mirror::isStopped);
+    }
+
+    private void await(String what, BooleanSupplier holds) {
+        if (!world.runUntil(holds, WAITS_NANOS)) repair();
+        first.demand(what, holds);
+    }
+
+    private void repair() {
+        for (var site : List.of(first, second)) site.repair();
+        there.repair();
+        back.repair();
+    }
+
+    private void judge() {
+        stopProducers();
+        first.awaitWhole();
+        second.awaitWhole();
+        first.demand("late sends arrive", () -> there.isQuiet() && back.isQuiet());
+        // Delayed messages come, sends that were given up end, and routes name the last queues.
+        world.runFor(4 * RunPlan.SECOND);
+        finish(back);
+        finish(there);
+        var atFirst = first.readAll();
+        var atSecond = second.readAll();
+        situations.met(
+                Situation.COPIED_TWICE,
+                new MirrorKeepsAll(first.name(), history, this::violated).check(atFirst, atSecond));
+        situations.met(
+                Situation.COPIED_TWICE,
+                new MirrorKeepsAll(second.name(), history, this::violated).check(atSecond, atFirst));
+        drain();
+        for (var group : groups)
+            group.lacks(atFirst)
+                    .ifPresent(message -> violated(new Violation(
+                            "no group skips at a switch",
+                            group.name() + " has consumed " + message + " at neither site")));
+        finish(there);
+        for (var group : groups)
+            for (var queue : second.queues())
+                if (!isAtEnd(second, group, queue))
+                    violated(new Violation(
+                            "a group that has consumed all is at the end at both sites",
+                            group.name() + " is at " + second.committed(group.name(), queue) + " of "
+                                    + second.end(queue) + " in " + queue));
+    }
+
+    private void drain() {
+        groups.forEach(MirroredGroup::hurry);
+        long began = world.nanos();
+        while (!groups.stream()
+                .allMatch(group -> first.queues().stream()
+                        .allMatch(queue -> first.end(queue) == 0 || isAtEnd(first, group, queue)))) {
+            if (world.nanos() - began > 6 * WAITS_NANOS)
+                throw new Demands.Unmet("the groups reach the end", "not in time");
+            world.runFor(RunPlan.SECOND);
+        }
+        // What was popped and not acknowledged comes again.
+        world.runFor(3 * RunPlan.SECOND);
+        stopConsumers();
+    }
+
+    private static boolean isAtEnd(MirroredSite site, MirroredGroup group, QueueId queue) {
+        return site.committed(group.name(), queue) == site.end(queue);
+    }
+}

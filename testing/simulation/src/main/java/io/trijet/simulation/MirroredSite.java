@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.NodeId;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.PullSysFlag;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.TopicRoute;
+import io.trijet.protocol.json.Json;
+import io.trijet.protocol.message.MessageCodec;
+import io.trijet.protocol.name.Names;
+import io.trijet.simulation.checker.MirrorHistory;
+import io.trijet.simulation.checker.QueueId;
+import io.trijet.world.LinkQuality;
+import io.trijet.world.World;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// One of the two clusters of a run with `Fault.MIRROR`, with its faults, and what its clients know of the topic.
+final class MirroredSite {
+    static final String TOPIC = SimulatedLoad.TOPIC;
+    static final long TIMEOUT_NANOS = 3 * RunPlan.SECOND;
+    private static final long PATIENCE_NANOS = 90 * RunPlan.SECOND;
+    private static final long AGAIN_NANOS = 300 * RunPlan.MILLI;
+
+    private final String name;
+    private final SimulatedCluster cluster;
+    private final World world;
+    private final Demands demands;
+    private final SimulatedOperator operator;
+    private final SimulatedShardAddition addition;
+    private final SimulatedClient client;
+    private final FaultInjector faults;
+    private final SortedSet<QueueId> queues = new TreeSet<>();
+    private TopicSetup setup;
+
+    /// `mirrors` are the machines of the mirrors.
+    MirroredSite(String name, SimulatedCluster cluster, List<NodeId> mirrors) {
+        this.name = name;
+        this.cluster = cluster;
+        world = cluster.world();
+        demands = new Demands(cluster);
+        operator = new SimulatedOperator(cluster);
+        addition = new SimulatedShardAddition(cluster);
+        client = new SimulatedClient(cluster, new NodeId("applications-" + name));
+        faults = new FaultInjector(cluster, operator, mirrors);
+        setup = new TopicSetup(client, List.of(), "", 0, Stream.empty());
+    }
+
+    String name() {
+        return name;
+    }
+
+    SimulatedCluster cluster() {
+        return cluster;
+    }
+
+    /// All that a route has named so far.
+    List<QueueId> queues() {
+        return List.copyOf(queues);
+    }
+
+    void demand(String what, BooleanSupplier holds) {
+        demands.demand(what + " at " + name, PATIENCE_NANOS, holds);
+    }
+
+    void form() throws IOException {
+        cluster.format();
+        cluster.start();
+        operator.start();
+        demand("the cluster forms", cluster::isLed);
+        pollRoute();
+    }
+
+    private void pollRoute() {
+        ask(
+                SimulatedCluster.SHARD,
+                RequestCode.GET_ROUTEINFO_BY_TOPIC,
+                Fields.of("topic", TOPIC, "acceptStandardJsonOnly", "true"),
+                answer -> {
+                    if (isSuccess(answer))
+                        for (var counts : TopicRoute.fromJson(
+                                        Json.read(answer.orElseThrow().body()))
+                                .queues())
+                            for (int id = 0; id < counts.readQueues(); id++)
+                                queues.add(new QueueId(counts.brokerName(), TOPIC, id));
+                    world.after(2 * AGAIN_NANOS, this::pollRoute);
+                });
+    }
+
+    void create(int queueCount, Stream<GroupConfig> groups) {
+        setup = new TopicSetup(client, List.of(TOPIC), "", queueCount, groups);
+        setup.start();
+        demand("the topic is created", () -> setup.isDone() && !queues.isEmpty());
+    }
+
+    /// Gives the topic one more queue, unless the last change is still under way.
+    void grow() {
+        if (!setup.isDone()) return;
+        int count = 1 + queues.stream().mapToInt(QueueId::queueId).max().orElseThrow();
+        setup = new TopicSetup(client, List.of(TOPIC), "", count + 1, Stream.empty());
+        setup.start();
+        cluster.situations().met(Situation.TOPIC_EDITED);
+    }
+
+    void startFaults() {
+        cluster.wearOut();
+        faults.start();
+        addition.start();
+    }
+
+    void repair() {
+        faults.repair();
+        cluster.network().quality(LinkQuality.PERFECT);
+        addition.finish();
+    }
+
+    void awaitWhole() {
+        demand(
+                "all is whole again",
+                () -> cluster.members().stream().noneMatch(SimulatedMember::isLeaving)
+                        && cluster.isLed()
+                        && addition.isDone()
+                        && setup.isDone());
+    }
+
+    /// Asks whoever leads. `whenDone` gets no frame if nobody answered.
+    void ask(String broker, SimulatedClient.Ask ask, Consumer<Optional<Frame>> whenDone) {
+        cluster.leader(broker)
+                .ifPresentOrElse(
+                        leader -> client.ask(
+                                leader,
+                                ask,
+                                reply -> whenDone.accept(
+                                        reply instanceof SimulatedClient.Reply.Answered(var frame)
+                                                ? Optional.of(frame)
+                                                : Optional.empty())),
+                        () -> world.after(AGAIN_NANOS, () -> whenDone.accept(Optional.empty())));
+    }
+
+    void ask(String broker, int code, Fields fields, Consumer<Optional<Frame>> whenDone) {
+        ask(broker, new SimulatedClient.Ask(code, fields, Response.NO_BODY, TIMEOUT_NANOS), whenDone);
+    }
+
+    static boolean isSuccess(Optional<Frame> answer) {
+        return answer.filter(frame -> frame.code() == ResponseCode.SUCCESS).isPresent();
+    }
+
+    /// From outside the world's events. Asks until the answer has one of these codes.
+    Frame call(String broker, int code, Fields fields, Integer... codes) {
+        var answers = new ArrayList<Frame>();
+        askUntil(broker, code, fields, List.of(codes), answers);
+        demand("request " + code + " " + fields + " is answered", () -> !answers.isEmpty());
+        return answers.getFirst();
+    }
+
+    private void askUntil(String broker, int code, Fields fields, List<Integer> codes, List<Frame> answers) {
+        ask(
+                broker,
+                code,
+                fields,
+                answer -> answer.filter(frame -> codes.contains(frame.code()))
+                        .ifPresentOrElse(
+                                answers::add,
+                                () -> world.after(AGAIN_NANOS, () -> askUntil(broker, code, fields, codes, answers))));
+    }
+
+    long end(QueueId queue) {
+        return SimulatedConsumer.number(
+                call(
+                        queue.broker(),
+                        RequestCode.GET_MAX_OFFSET,
+                        SimulatedConsumer.queueFields(Names.TOOLS_GROUP, queue).build(),
+                        ResponseCode.SUCCESS),
+                "offset");
+    }
+
+    /// -1 if the group has no offset there.
+    long committed(String group, QueueId queue) {
+        var fields = SimulatedConsumer.queueFields(group, queue)
+                .add("setZeroIfNotFound", false)
+                .build();
+        var answer = call(
+                queue.broker(),
+                RequestCode.QUERY_CONSUMER_OFFSET,
+                fields,
+                ResponseCode.SUCCESS,
+                ResponseCode.QUERY_NOT_FOUND);
+        return answer.code() == ResponseCode.SUCCESS ? SimulatedConsumer.number(answer, "offset") : -1;
+    }
+
+    List<MirrorHistory.Stored> readAll() {
+        var all = new ArrayList<MirrorHistory.Stored>();
+        for (var queue : queues()) {
+            for (long at = 0, end = end(queue); at < end; at = all.getLast().offset() + 1) {
+                var fields = SimulatedConsumer.pull(
+                        SimulatedConsumer.queueFields(Names.TOOLS_GROUP, queue), at, 32, PullSysFlag.SUBSCRIPTION, 0);
+                for (var message : MessageCodec.decodeAll(
+                        call(queue.broker(), RequestCode.PULL_MESSAGE, fields, ResponseCode.SUCCESS)
+                                .body())) all.add(MirroredProducer.stored(queue, message));
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import io.trijet.environment.Address;
+import io.trijet.environment.NodeId;
+import io.trijet.mirror.Mirror;
+import io.trijet.mirror.MirrorLink;
+import io.trijet.mirror.MirrorSite;
+import io.trijet.mirror.MirrorTimer;
+import io.trijet.mirror.QueueStatus;
+import io.trijet.mirror.SiteException;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.simulation.checker.MirrorHistory;
+import io.trijet.simulation.checker.QueueId;
+import io.trijet.simulation.checker.Violation;
+import io.trijet.world.LinkQuality;
+import io.trijet.world.VirtualClock;
+import io.trijet.world.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/// The machine of the mirror in one direction: runs the production `Mirror`, starts it again when it dies, and has
+/// links that are far, cut, or hold a send back until the mirror has given it up.
+final class SimulatedMirror {
+    private static final long RESTART_NANOS = 1_500 * RunPlan.MILLI;
+    private static final long HELD_NANOS = 6 * RunPlan.SECOND;
+
+    private final MirroredSite source;
+
+    private final World world;
+    private final RandomGenerator chance;
+    private final VirtualClock clock;
+    private final MirrorHistory history;
+    private final Consumer<Violation> violated;
+    private final Mirror.Wish wish;
+    private final SimulatedClient toSource;
+    private final SimulatedClient toDestination;
+    private Optional<Life> life = Optional.empty();
+    private Task task = Task.NOTHING;
+    private boolean hasFaults = true;
+    private int heldSends;
+    private String lastWords = "";
+
+    private enum Task {
+        NOTHING,
+        RUN,
+        ONCE
+    }
+
+    SimulatedMirror(
+            NodeId machine,
+            MirroredSite source,
+            MirroredSite destination,
+            MirrorHistory history,
+            Consumer<Violation> violated) {
+        this.source = source;
+
+        this.history = history;
+        this.violated = violated;
+        world = source.cluster().world();
+        chance = world.random("mirror " + machine);
+        clock = new VirtualClock(world);
+        long bytesPerSecond = chance.nextInt(8) == 0 ? 400_000 : 0;
+        wish = new Mirror.Wish(
+                "mirror", MirroredSite.TOPIC, "*", bytesPerSecond, Duration.ofMillis(300 + chance.nextInt(1_200)));
+        toSource = new SimulatedClient(source.cluster(), machine);
+        toDestination = new SimulatedClient(destination.cluster(), machine);
+        var far = LinkQuality.PERFECT
+                .withDelay(RunPlan.MILLI << chance.nextInt(6), RunPlan.MILLI)
+                .withTail(0.01, RunPlan.SECOND);
+        for (var member : destination.cluster().members())
+            destination.cluster().network().quality(machine, member.id(), far);
+        strikeLater();
+    }
+
+    /// Until `stop`.
+    void run() {
+        begin(Task.RUN);
+    }
+
+    /// With `--once`, again and again until it succeeds.
+    void runOnce() {
+        begin(Task.ONCE);
+    }
+
+    void stop() {
+        begin(Task.NOTHING);
+    }
+
+    boolean isStopped() {
+        return task == Task.NOTHING;
+    }
+
+    /// True if no send of it is still on its way.
+    boolean isQuiet() {
+        return heldSends == 0;
+    }
+
+    void repair() {
+        hasFaults = false;
+    }
+
+    /// What it has said last.
+    String lastWords() {
+        return lastWords;
+    }
+
+    private void begin(Task next) {
+        task = next;
+        life = Optional.empty();
+        start();
+    }
+
+    private void start() {
+        if (task == Task.NOTHING || life.isPresent()) return;
+        var process = new Life();
+        life = Optional.of(process);
+        long startedMillis = clock.wallMillis();
+        var mirror = new Mirror(wish, process.site(toSource), process.site(toDestination), process, process);
+        var _ = (task == Task.ONCE ? mirror.runOnce() : mirror.run()).whenComplete((_, failure) -> {
+            if (failure == null) {
+                history.add(new MirrorHistory.Finished(source.name(), startedMillis, clock.wallMillis()));
+                stop();
+                return;
+            }
+            lastWords = ExceptionText.of(failure);
+            if (!(failure.getCause() instanceof SiteException))
+                violated.accept(new Violation("a mirror ended by itself", lastWords));
+            kill();
+        });
+    }
+
+    private void kill() {
+        life = Optional.empty();
+        world.after(chance.nextLong(RESTART_NANOS), this::start);
+    }
+
+    private void strikeLater() {
+        world.after(chance.nextLong(8 * RunPlan.SECOND), () -> {
+            if (!hasFaults) return;
+            if (life.isPresent() && chance.nextBoolean()) {
+                source.cluster().situations().met(Situation.MIRROR_KILLED);
+                kill();
+            } else {
+                cut(chance.nextBoolean() ? toSource : toDestination);
+            }
+            strikeLater();
+        });
+    }
+
+    private void cut(SimulatedClient client) {
+        var cluster = client.cluster();
+        boolean isOneWay = chance.nextInt(3) == 0;
+        for (var member : cluster.members()) {
+            if (isOneWay) cluster.network().cutOneWay(member.id(), client.self());
+            else cluster.network().cut(member.id(), client.self());
+        }
+        world.after(
+                chance.nextLong(4 * RunPlan.SECOND),
+                () -> cluster.members().forEach(member -> cluster.network().heal(member.id(), client.self())));
+    }
+
+    /// One process. Once it is dead, nothing completes for it.
+    private final class Life implements MirrorTimer, Mirror.Listener {
+        private boolean isAlive() {
+            return life.equals(Optional.of(this));
+        }
+
+        MirrorSite site(SimulatedClient client) {
+            var nameServers = client.cluster().members().stream()
+                    .map(member -> member.config().member(member.id()).broker())
+                    .toList();
+            return new MirrorSite(nameServers, (to, call) -> ask(client, to, call));
+        }
+
+        private CompletableFuture<Frame> ask(SimulatedClient client, Address to, MirrorLink.Call call) {
+            var answer = new CompletableFuture<Frame>();
+            if (!isAlive()) return answer;
+            var member = client.cluster().at(to.toString()).orElseThrow();
+            var ask = new SimulatedClient.Ask(call.code(), call.fields(), call.body(), call.timeoutNanos());
+            Consumer<SimulatedClient.Reply> complete = reply -> {
+                if (!isAlive()) return;
+                if (reply instanceof SimulatedClient.Reply.Answered(var frame)) answer.complete(frame);
+                else
+                    answer.completeExceptionally(new SiteException(SiteException.Kind.UNREACHABLE, to + ": no answer"));
+            };
+            boolean isSend =
+                    call.code() == RequestCode.SEND_BATCH_MESSAGE || call.code() == RequestCode.SEND_MESSAGE_V2;
+            if (isSend && hasFaults && chance.nextInt(40) == 0)
+                holdBack(() -> client.ask(member, ask, _ -> heldSends--), complete);
+            else client.ask(member, ask, complete);
+            return answer;
+        }
+
+        /// As a load balancer does that closes the client's connection and still passes on what it has.
+        private void holdBack(Runnable send, Consumer<SimulatedClient.Reply> complete) {
+            heldSends++;
+            source.cluster().situations().met(Situation.MIRROR_SEND_HELD_BACK);
+            world.after(RunPlan.MILLI, () -> complete.accept(new SimulatedClient.Reply.Lost()));
+            world.after(chance.nextLong(HELD_NANOS), send);
+        }
+
+        @Override
+        public CompletableFuture<Void> after(long nanos) {
+            var over = new CompletableFuture<Void>();
+            world.after(nanos, () -> {
+                if (isAlive()) over.complete(null);
+            });
+            return over;
+        }
+
+        @Override
+        public long nanos() {
+            return clock.nanos();
+        }
+
+        @Override
+        public long wallMillis() {
+            return clock.wallMillis();
+        }
+
+        @Override
+        public void note(String text) {
+            lastWords = text;
+        }
+
+        @Override
+        public void report(long askedNanos, List<QueueStatus> queues) {
+            long askedMillis = wallMillis() - (nanos() - askedNanos) / RunPlan.MILLI - 1;
+            for (var queue : queues) {
+                if (!queue.trouble().isEmpty()) lastWords = queue.toString();
+                history.add(new MirrorHistory.Told(
+                        source.name(),
+                        new QueueId(queue.broker(), queue.topic(), queue.queue()),
+                        askedMillis,
+                        wallMillis(),
+                        queue.waiting(),
+                        queue.behindMillis()));
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation.checker;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// What happened at two sites, for `MirrorKeepsAll`. Times are the world's, as epoch milliseconds.
+public final class MirrorHistory {
+    /// A stored message. `id` is the producer's; `content` is all that an application sees of it, unpacked.
+    public record Stored(QueueId queue, long offset, String id, String content, long storedMillis) {}
+
+    /// The producer at `site` was told that the message is stored, and can be read.
+    public record Sent(String site, String id, long acknowledgedMillis) {}
+
+    /// What a mirror from `site` said of a queue: `waiting` is -1 if it did not know.
+    public record Told(
+            String site, QueueId queue, long askedMillis, long toldMillis, long waiting, long behindMillis) {}
+
+    /// A mirror from `site` that was started with `--once` has ended with success.
+    public record Finished(String site, long startedMillis, long endedMillis) {}
+
+    private final Map<String, String> origins = new HashMap<>();
+    private final List<Sent> sent = new ArrayList<>();
+    private final List<Told> told = new ArrayList<>();
+    private final List<Finished> finished = new ArrayList<>();
+
+    /// Each id is sent once.
+    public void sending(String site, String id) {
+        origins.put(id, site);
+    }
+
+    public void add(Sent one) {
+        sent.add(one);
+    }
+
+    public void add(Told one) {
+        told.add(one);
+    }
+
+    public void add(Finished one) {
+        finished.add(one);
+    }
+
+    boolean isFrom(String site, String id) {
+        return site.equals(origins.get(id));
+    }
+
+    public List<Sent> sent() {
+        return sent;
+    }
+
+    List<Told> told() {
+        return told;
+    }
+
+    List<Finished> finished() {
+        return finished;
+    }
+}

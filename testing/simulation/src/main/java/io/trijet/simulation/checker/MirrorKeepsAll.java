@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation.checker;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// What holds for the messages that were sent to one site, once a mirror has copied them all to the other:
+///
+/// - Each is there, as it was, and none has come back.
+/// - The first copies of a queue's messages are in one queue, in order.
+/// - No report of the mirror had fewer waiting, or less time behind, than was true.
+/// - A mirror that ended with success had copied all that was acknowledged before it started.
+public final class MirrorKeepsAll {
+    /// The clocks of the machines drift.
+    private static final long SLACK_MILLIS = 200;
+
+    private final String site;
+    private final MirrorHistory history;
+    private final Consumer<Violation> violated;
+    private final Map<String, MirrorHistory.Stored> originals = new LinkedHashMap<>();
+    private final Map<String, MirrorHistory.Stored> firstCopies = new HashMap<>();
+
+    public MirrorKeepsAll(String site, MirrorHistory history, Consumer<Violation> violated) {
+        this.site = site;
+        this.history = history;
+        this.violated = violated;
+    }
+
+    /// Both lists are in the order of their queues. Returns how many copies are there more than once.
+    public long check(List<MirrorHistory.Stored> here, List<MirrorHistory.Stored> there) {
+        for (var message : here)
+            if (history.isFrom(site, message.id()) && originals.put(message.id(), message) != null)
+                report("no copy comes back", message + " is twice at " + site);
+        long again = 0;
+        for (var message : there)
+            if (history.isFrom(site, message.id()) && firstCopies.putIfAbsent(message.id(), message) != null) again++;
+        checkCopies();
+        var acknowledged =
+                history.sent().stream().filter(sent -> sent.site().equals(site)).toList();
+        for (var sent : acknowledged)
+            if (!originals.containsKey(sent.id())) report("acknowledged survives", sent + " is not there");
+        var known = acknowledged.stream()
+                .filter(sent -> originals.containsKey(sent.id()))
+                .toList();
+        for (var told : history.told()) if (told.site().equals(site) && told.waiting() >= 0) checkLag(told, known);
+        for (var end : history.finished())
+            if (end.site().equals(site))
+                waiting(known, end.startedMillis(), end.endedMillis())
+                        .findFirst()
+                        .ifPresent(message -> report("a mirror that ends has copied all", end + " left " + message));
+        return again;
+    }
+
+    private void checkCopies() {
+        var last = new HashMap<QueueId, MirrorHistory.Stored>();
+        for (var original : originals.values()) {
+            var copy = firstCopies.get(original.id());
+            if (copy == null) {
+                report("a mirror leaves no gap", original + " of " + site + " has no copy");
+                continue;
+            }
+            if (!copy.content().equals(original.content()))
+                report("a copy is as its original", copy + " is of " + original);
+            var before = last.put(original.queue(), copy);
+            if (before != null && !(before.queue().equals(copy.queue()) && before.offset() < copy.offset()))
+                report(
+                        "a mirror keeps the order of a queue",
+                        "of " + original.queue() + " at " + site + ", " + copy + " does not follow " + before);
+        }
+    }
+
+    private void checkLag(MirrorHistory.Told told, List<MirrorHistory.Sent> acknowledged) {
+        var waiting = waiting(acknowledged, told.askedMillis(), told.toldMillis())
+                .filter(message -> message.queue().equals(told.queue()))
+                .toList();
+        long behind = waiting.stream()
+                .mapToLong(message -> told.askedMillis() - message.storedMillis())
+                .max()
+                .orElse(0);
+        if (told.waiting() < waiting.size() || told.behindMillis() < behind - SLACK_MILLIS)
+            report(
+                    "a mirror's lag is never below the true one",
+                    told + ", but " + waiting.size() + " waited, for up to " + behind + " ms");
+    }
+
+    /// Acknowledged before the one time, and not copied at the other.
+    private Stream<MirrorHistory.Stored> waiting(
+            List<MirrorHistory.Sent> acknowledged, long beforeMillis, long atMillis) {
+        return acknowledged.stream()
+                .filter(sent -> sent.acknowledgedMillis() < beforeMillis)
+                .filter(sent -> {
+                    var copy = firstCopies.get(sent.id());
+                    return copy == null || copy.storedMillis() > atMillis + SLACK_MILLIS;
+                })
+                .map(sent -> Objects.requireNonNull(originals.get(sent.id())));
+    }
+
+    private void report(String check, String what) {
+        violated.accept(new Violation(check, what));
+    }
+}

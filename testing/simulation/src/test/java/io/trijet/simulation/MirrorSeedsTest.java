@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.replication.ReplicationMode;
+import java.util.EnumSet;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// A few seeds with two clusters and mirrors between them.
+final class MirrorSeedsTest {
+    private static final RunOptions OPTIONS = RunOptions.of(
+                    Optional.of(ReplicationMode.RAFT), Main.FAULT_SECONDS * RunPlan.SECOND)
+            .with(Fault.MIRROR);
+
+    @Test
+    void applications_switch_over_and_back_and_miss_nothing() {
+        var unmet = EnumSet.of(
+                Situation.SITE_LOST,
+                Situation.SITE_LEFT_AS_PLANNED,
+                Situation.MIRROR_KILLED,
+                Situation.MIRROR_SEND_HELD_BACK,
+                Situation.COPIED_TWICE);
+        for (long seed = 1; seed <= 3 || (!unmet.isEmpty() && seed <= 20); seed++) {
+            var result = SimulationRun.of(seed, OPTIONS);
+            assertThat(result.violations()).as("seed %d", seed).isEmpty();
+            unmet.removeIf(situation -> result.situations().times(situation) > 0);
+        }
+        assertThat(unmet).isEmpty();
+    }
+
+    @Test
+    void the_same_seed_is_the_same_run() {
+        var brief = OPTIONS.withFaultNanos(3 * RunPlan.SECOND);
+        assertThat(SimulationRun.of(5, brief).traceHash())
+                .isEqualTo(SimulationRun.of(5, brief).traceHash());
+    }
+}
