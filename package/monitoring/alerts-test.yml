@@ -194,3 +194,27 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations: {summary: "a acknowledges messages that only one zone has"}
+  - interval: 1m
+    input_series:
+      - {series: 'rocketmq_consumer_lag_latency{consumer_group="trijet-mirror-west", topic="orders"}', values: '90000x10'}
+      - {series: 'rocketmq_consumer_lag_latency{consumer_group="billing", topic="orders"}', values: '90000x10'}
+      - {series: 'trijet_mirror_last_success_timestamp_seconds{mirror="west", topic="orders"}', values: '60x10'}
+      - {series: 'trijet_mirror_last_success_timestamp_seconds{mirror="west", topic="audit"}', values: '0+60x10'}
+      - {series: 'trijet_mirror_gone_messages_total{mirror="west", topic="orders"}', values: '0x4 7x5'}
+      - {series: 'trijet_mirror_gone_messages_total{mirror="west", topic="audit"}', values: '3x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: TrijetMirrorBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, consumer_group: trijet-mirror-west, topic: orders}
+            exp_annotations: {summary: "trijet-mirror-west has not copied messages of orders for over a minute"}
+      - eval_time: 6m
+        alertname: TrijetMirrorStopped
+        exp_alerts:
+          - exp_labels: {severity: critical, mirror: west, topic: orders}
+            exp_annotations: {summary: "mirror west has had no success with orders for over two minutes"}
+      - eval_time: 6m
+        alertname: TrijetMirrorMissedMessages
+        exp_alerts:
+          - exp_labels: {severity: critical, mirror: west, topic: orders}
+            exp_annotations: {summary: "the source deleted messages of orders before mirror west copied them"}

@@ -90,6 +90,22 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.consumer_group }} has messages of {{ $labels.topic }} that wait for over 10 minutes"}
+      # The source knows this itself, also of a mirror that is dead or cut off.
+      - alert: TrijetMirrorBehind
+        expr: max by (consumer_group, topic) (rocketmq_consumer_lag_latency{consumer_group=~"trijet-mirror-.+"}) > 60000
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.consumer_group }} has not copied messages of {{ $labels.topic }} for over a minute"}
+      # These two need trijet mirror --metrics.
+      - alert: TrijetMirrorStopped
+        expr: time() - trijet_mirror_last_success_timestamp_seconds > 120
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "mirror {{ $labels.mirror }} has had no success with {{ $labels.topic }} for over two minutes"}
+      - alert: TrijetMirrorMissedMessages
+        expr: increase(trijet_mirror_gone_messages_total[10m]) > 0
+        labels: {severity: critical}
+        annotations: {summary: "the source deleted messages of {{ $labels.topic }} before mirror {{ $labels.mirror }} copied them"}
       - alert: TrijetDeadLetters
         expr: increase(trijet_broker_messages_dead_total[10m]) > 0
         labels: {severity: warning}

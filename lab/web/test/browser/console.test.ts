@@ -122,6 +122,18 @@ beforeEach(() => {
 });
 
 describe('the console', () => {
+  test('shows how far each mirror is behind, and never 0 for what is not known', async () => {
+    const late = { consumer: 'trijet-mirror-west', lag: 200, waitingSinceMillis: Date.now() - 300_000, clients: 0, deadLetters: 0 };
+    const unknown = { ...late, consumer: 'trijet-mirror-north', lag: null, waitingSinceMillis: null };
+    say('consumers', { count: 3, consumers: [unknown, late, { ...unknown, consumer: 'trijet-mirror-back-target' }] });
+    await go('cluster');
+    const table = page.getByRole('table', { name: 'Mirrors' });
+    await table.locator('.alarm').waitFor();
+    const rows = (await table.getByRole('row').allTextContents()).slice(1);
+    expect(rows).toEqual(['northnot known–', expect.stringMatching(/^west2005 min/)]);
+    await page.goto('about:blank');
+  });
+
   test('says what hurts first, and never calls in sync what nobody told', async () => {
     await go('cluster');
     await page.getByText('3 nodes answer, all replicas are in sync.').waitFor();

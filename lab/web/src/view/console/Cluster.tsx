@@ -4,6 +4,7 @@ import { clusterState } from '../../decide/cluster';
 import { age, bytes, count } from '../../decide/words';
 import type { Known } from '../../state/answers';
 import { LeaderMark, Mark } from '../Mark';
+import { Mirrors } from './Mirrors';
 import { Answered, Table, type Column } from './Parts';
 
 /** Who leads, who is in sync, and how each node is. */
@@ -22,6 +23,7 @@ export function Cluster({ members }: { members: Known<Members> }) {
               <h2>Nodes</h2>
               <Table caption="Nodes" columns={nodeColumns(body)} rows={body.members} keyOf={({ node }) => node} />
             </section>
+            <Mirrors />
           </>
         )}
       </Answered>

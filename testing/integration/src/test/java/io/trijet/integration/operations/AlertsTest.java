@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.cluster.ShortProcess;
@@ -14,8 +15,12 @@ import io.trijet.harness.machine.FsyncTracer;
 import io.trijet.harness.machine.Prerequisite;
 import io.trijet.integration.client.Clients;
 import io.trijet.integration.cluster.Programs;
+import io.trijet.integration.cluster.SharedCluster;
 import io.trijet.integration.cluster.TestCluster;
+import io.trijet.tools.cli.Connections;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,6 +72,7 @@ final class AlertsTest {
             ShortProcess.require("umount", "-l", volume.toString());
         }
         misleadNode();
+        freezeMirror();
         assertThat(fired).isEqualTo(Prometheus.alerts());
     }
 
@@ -253,14 +259,84 @@ final class AlertsTest {
         }
     }
 
+    /// The source deletes what comes meanwhile.
+    private void freezeMirror() throws Exception {
+        var file = directory.resolve("mirror.prom");
+        var exporter = serving(file);
+        try (var source = TestCluster.of(ClusterMode.SINGLE, 1)
+                        .with(Map.of("segment-size", "1MiB", "retention-size", "1MiB"))
+                        .start();
+                var prometheus = Prometheus.start(
+                        source.plan(),
+                        directory.resolve("of-mirror"),
+                        exporter.getAddress().getPort());
+                var clients = new Clients(source.namesrv())) {
+            source.createTopic(topic, 1);
+            var mirror = BackgroundCommand.start(
+                    directory.resolve("mirror.log"),
+                    Programs.line(
+                            "tools",
+                            "mirror",
+                            "--from",
+                            source.namesrv(),
+                            "--to",
+                            SharedCluster.namesrv(),
+                            "--topics",
+                            topic,
+                            "--interval",
+                            "1s",
+                            "--metrics",
+                            file.toString()));
+            try {
+                awaitUp(prometheus, 2);
+                TestCluster.await("a success")
+                        .until(() -> prometheus.count("trijet_mirror_last_success_timestamp_seconds > 0") == 1);
+                var pid = Long.toString(mirror.process().pid());
+                ShortProcess.require("kill", "-STOP", pid);
+                var producer = clients.producer();
+                producer.send(message());
+                awaitFiring(prometheus, "TrijetMirrorBehind", "TrijetMirrorStopped");
+                sendMuch(producer);
+                var admin = Connections.admin(source.namesrv());
+                TestCluster.await("retention")
+                        .until(() ->
+                                admin.topicStats(topic).firstEntry().getValue().minOffset() > 1);
+                ShortProcess.require("kill", "-CONT", pid);
+                awaitFiring(prometheus, "TrijetMirrorMissedMessages");
+            } finally {
+                mirror.process().destroyForcibly().waitFor();
+            }
+        } finally {
+            exporter.stop(0);
+        }
+    }
+
+    /// As the textfile collector does.
+    private static HttpServer serving(Path file) throws IOException {
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/metrics", exchange -> {
+            try (exchange) {
+                var text = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+                exchange.getResponseHeaders().add("Content-Type", "text/plain; version=0.0.4");
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(text);
+            }
+        });
+        server.start();
+        return server;
+    }
+
+    private void sendMuch(DefaultMQProducer producer) throws Exception {
+        var body = new byte[100_000];
+        new Random(1).nextBytes(body);
+        for (int i = 0; i < 60; i++) producer.send(new Message(topic, body));
+    }
+
     /// A node turns to its archive only when it has messages for it.
     private void outgrowLog(TestCluster cluster) throws Exception {
         try (var clients = new Clients(cluster.namesrv())) {
             clients.createKeptTopic(topic);
-            var producer = clients.producer();
-            var body = new byte[100_000];
-            new Random(1).nextBytes(body);
-            for (int i = 0; i < 60; i++) producer.send(new Message(topic, body));
+            sendMuch(clients.producer());
         }
     }
 

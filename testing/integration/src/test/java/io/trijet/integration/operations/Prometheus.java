@@ -4,6 +4,7 @@ package io.trijet.integration.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.trijet.harness.cluster.ClusterPlan;
+import io.trijet.harness.cluster.NodePlan;
 import io.trijet.harness.machine.BackgroundCommand;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.tree.SourceTree;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -57,13 +59,18 @@ final class Prometheus implements AutoCloseable {
     }
 
     /// `directory` is made for it.
-    static Prometheus start(ClusterPlan plan, Path directory) throws Exception {
+    static Prometheus start(ClusterPlan plan, Path directory, int... otherPorts) throws Exception {
         Files.createDirectory(directory);
         var rules = directory.resolve("alerts.yml");
         // No alert waits, nor does a message have to wait for ten minutes.
-        Files.writeString(rules, shipped().replaceAll("for: \\w+", "for: 0s").replace("> 600000", "> 1000"));
-        var targets = plan.nodes().stream()
-                .map(node -> "\"127.0.0.1:" + node.http() + "\"")
+        Files.writeString(
+                rules,
+                shipped()
+                        .replaceAll("for: \\w+", "for: 0s")
+                        .replaceAll("> 600000?\\b", "> 1000")
+                        .replace("timestamp_seconds > 120", "timestamp_seconds > 20"));
+        var targets = IntStream.concat(plan.nodes().stream().mapToInt(NodePlan::http), IntStream.of(otherPorts))
+                .mapToObj(port -> "\"127.0.0.1:" + port + "\"")
                 .collect(Collectors.joining(", "));
         var configuration = directory.resolve("prometheus.yml");
         Files.writeString(configuration, """
