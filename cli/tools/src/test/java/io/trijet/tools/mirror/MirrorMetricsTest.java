@@ -7,8 +7,11 @@ import io.trijet.mirror.QueueStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MirrorMetricsTest {
     @TempDir
@@ -32,5 +35,19 @@ final class MirrorMetricsTest {
                 .contains("trijet_mirror_behind_seconds{mirror=\"site\",topic=\"orders\"} 1.5\n")
                 .contains("trijet_mirror_gone_messages_total{mirror=\"site\",topic=\"orders\"} 3\n");
         assertThat(directory.toFile().list()).containsExactly("mirror.prom");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"package/monitoring/alerts.yml", "docs/mirror.md"})
+    void what_is_watched_exists(String page) throws Exception {
+        var file = directory.resolve("mirror.prom");
+        new MirrorMetrics(file, "site").write(List.of(new QueueStatus("orders", "a", 0, 1, 1, 0, 0, 1, 0, "")));
+        var written = Files.readString(file);
+
+        assertThat(Pattern.compile("trijet_mirror_[a-z_]+")
+                        .matcher(Files.readString(Path.of("..", "..", page)))
+                        .results())
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(written).contains("\n" + name.group() + "{"));
     }
 }

@@ -85,6 +85,8 @@ class MonitoringTest {
         var used = new TreeSet<String>();
         var names = NAME.matcher(text);
         while (names.find()) used.add(names.group().replaceFirst("_bucket$", ""));
+        // No node has these: MirrorMetricsTest looks for them.
+        used.removeIf(name -> name.startsWith("trijet_mirror_"));
         assertThat(used).isNotEmpty().isSubsetOf(known().keySet());
     }
 

@@ -49,8 +49,13 @@ final class SourceTreeRulesTest {
     private static final Pattern INFLATING = Pattern.compile("Inflater|GZIP");
 
     /// Bounded in what it makes of a message.
-    private static final Set<String> INFLATES =
-            Set.of("CompressedTopics.java", "Messages.java", "PlainBodies.java", "RequestReader.java");
+    private static final Set<String> INFLATES = Set.of(
+            "CompressedTopics.java",
+            "CopyBatch.java",
+            "Messages.java",
+            "MirroredProducer.java",
+            "PlainBodies.java",
+            "RequestReader.java");
 
     private static final Pattern PROCESS = Pattern.compile("ProcessBuilder|\\.exec\\(");
 
