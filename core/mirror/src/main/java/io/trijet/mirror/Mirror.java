@@ -43,8 +43,7 @@ public final class Mirror {
         void note(String text);
 
         /// Every queue of the source. Whatever was acknowledged there before `askedNanos` is copied or counted as
-        /// waiting,
-        /// unless the number is unknown.
+        /// waiting, unless the number is unknown.
         void report(long askedNanos, List<QueueStatus> queues);
     }
 
@@ -67,8 +66,8 @@ public final class Mirror {
         var group = Names.MIRROR_GROUP_PREFIX + wish.name;
         var parts = new MirrorParts(
                 wish.name,
-                new SiteQueues(new SiteCalls(source), group),
-                new SiteQueues(new SiteCalls(destination), group + "-target"),
+                new SiteQueues(new SiteCalls(source), group, new SharedPages()),
+                new SiteQueues(new SiteCalls(destination), group + "-target", new SharedPages()),
                 timer,
                 listener::note);
         var shared = new QueueCopier.Shared(parts, new Turns(QUEUES_AT_ONCE), new Throttle(wish.bytesPerSecond, timer));

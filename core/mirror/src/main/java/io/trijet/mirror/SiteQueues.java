@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// Requests about the queues of one cluster. It reads as consumer group `reader`.
-record SiteQueues(SiteCalls calls, String reader) {
+record SiteQueues(SiteCalls calls, String reader, SharedPages pages) {
     /// Brokers return fewer by default.
     private static final int MOST_MESSAGES = 1_000;
     private static final long WAIT_MILLIS = 15_000;
@@ -76,9 +76,11 @@ record SiteQueues(SiteCalls calls, String reader) {
     }
 
     QueueScan scan(MessageQueue queue) {
-        return new QueueScan(offset -> read(queue, offset)
-                .thenApply(pulled -> new QueueScan.Page(
-                        pulled.messages.stream().map(CopyMark::entry).toList(), pulled.nextOffset)));
+        return pages.scan(
+                queue,
+                offset -> read(queue, offset)
+                        .thenApply(pulled -> new QueueScan.Page(
+                                pulled.messages.stream().map(CopyMark::entry).toList(), pulled.nextOffset)));
     }
 
     /// Returns the offset of the first.
