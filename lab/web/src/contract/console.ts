@@ -5,6 +5,11 @@
 export interface Access {
   mayChange: boolean;
   why?: string;
+  /** Of the consumer group that was named. */
+  mayRedrive: boolean;
+  mayChangeGroup: boolean;
+  /** Who has logged in at the provider. */
+  person: string | null;
 }
 
 export interface Members {
@@ -15,6 +20,8 @@ export interface Members {
   groups: BrokerName[];
   /** What the node that answered says of itself: why it is not ready, and what an operator should look at. */
   warnings: string[];
+  /** Consumer groups that do not move although messages wait, the longest first. */
+  stuck: { consumer: string; standsMillis: number }[];
 }
 
 export interface Member {
@@ -57,6 +64,9 @@ export interface TopicDetail extends Topic {
   attributes: Record<string, string>;
   queues: { group: string; queue: number; minOffset: number; maxOffset: number }[];
   consumers: { consumer: string; lag: number }[];
+  producers: { sender: string; host: string; perSecond: number; messages: number }[];
+  /** Nodes whose producers are not listed. */
+  missing: string[];
 }
 
 /** Of the last day. */
@@ -79,11 +89,39 @@ export interface Consumer {
   waitingSinceMillis: number | null;
   clients: number;
   deadLetters: number;
+  paused: boolean;
+  broadcasts: boolean;
+  causes: { kind: string; text: string }[];
 }
 
 export interface ConsumerDetail extends Consumer {
   queues: ConsumedQueue[] | null;
-  connected: { client: string; address: string; language: string; version: number }[];
+  connected: ConnectedClient[];
+  sentPerSecond: number | null;
+  deliveredPerSecond: number | null;
+  quotas: Record<string, string>;
+}
+
+export interface ConnectedClient {
+  client: string;
+  address: string;
+  language: string;
+  release: string | null;
+  subscriptions: { topic: string; expression: string }[];
+}
+
+export interface OffsetReset {
+  queues: QueueReset[];
+}
+
+export interface QueueReset {
+  topic: string;
+  group: string;
+  queue: number;
+  from: number;
+  to: number;
+  skipped: number;
+  repeated: number;
 }
 
 export interface ConsumedQueue {
@@ -97,6 +135,9 @@ export interface ConsumedQueue {
   inFlight: number;
   retried: number;
   waitingSinceMillis: number | null;
+  /** The client that has locked it, or pulled it last. */
+  owner: string | null;
+  locked: boolean;
 }
 
 export interface NodeSettings {
@@ -136,4 +177,63 @@ export interface Message {
   body: { text: string; encoding: string; storedBytes: number; isWhole: boolean };
   /** Of a dead letter. */
   sentAgainAtMillis?: number[];
+}
+
+export interface StoredBody {
+  base64: string;
+  compression: string | null;
+}
+
+export interface Trace {
+  replicas: string[];
+  others: string[];
+  consumers: Delivery[];
+}
+
+export interface Delivery {
+  consumer: string;
+  known: boolean;
+  delivered: boolean;
+  before: number;
+  failed: number;
+  deadLetter: boolean;
+}
+
+export interface HistoryPage {
+  node: string;
+  fromMillis: number;
+  untilMillis: number;
+  stepMillis: number;
+  samples: ClusterSample[];
+  events: ClusterEvent[];
+  moreEvents: boolean;
+}
+
+export interface ClusterSample {
+  atMillis: number;
+  inPerSecond: number | null;
+  outPerSecond: number | null;
+  p50Millis: number | null;
+  p99Millis: number | null;
+  lag: number | null;
+}
+
+export interface ClusterEvent {
+  atMillis: number;
+  kind: string;
+  text: string;
+  who: string;
+  seenBy: string[];
+}
+
+export interface UserList {
+  mode: string;
+  users: { user: string; superUser: boolean; enabled: boolean; roles: string[] }[];
+  policies: { subject: string; resource: string; decision: string; actions: string[]; sources: string[] }[];
+}
+
+export interface QuotaList {
+  quotas: { who: string; limits: Record<string, string> }[];
+  throttled: { who: string; quota: string; limit: string; consumers: string[] }[];
+  missing: string[];
 }

@@ -4,7 +4,7 @@ import type { Level } from '../contract/types';
 import { plural } from './words';
 
 /** How a cluster is, in one sentence that begins with what hurts most. */
-export function clusterState({ node, members, groups, warnings }: Members): { level: Level; word: string; text: string } {
+export function clusterState({ node, members, groups, warnings, stuck }: Members): { level: Level; word: string; text: string } {
   const leaderless = groups.filter(({ leader }) => leader === null);
   if (leaderless.length > 0) {
     const names = leaderless.map(({ group }) => group).join(', ');
@@ -21,6 +21,7 @@ export function clusterState({ node, members, groups, warnings }: Members): { le
   const isKnown = groups.every(({ replicas }) => replicas.every(({ inSync }) => inSync !== null));
   if (!isKnown) return { level: 'degraded', word: 'Not known', text: 'a leader does not tell how far its replicas are.' };
   if (warnings.length > 0) return { level: 'degraded', word: 'Look at this', text: `${node}: ${warnings.join('. ')}.` };
+  if (stuck.length > 0) return { level: 'degraded', word: 'Consumers stuck', text: `All nodes answer, but messages wait for ${plural(stuck.length, 'consumer group')} that ${stuck.length === 1 ? 'does' : 'do'} not move.` };
   return { level: 'healthy', word: 'Healthy', text: `${plural(members.length, 'node')} ${members.length === 1 ? 'answers' : 'answer'}, all replicas are in sync.` };
 }
 

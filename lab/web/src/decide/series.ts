@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { Happening, Sample } from '../contract/types';
+import type { Happening } from '../contract/types';
 
 /** Seconds, then one column per line, as the chart takes them. Null is a gap. */
 export type Columns = [number[], ...(number | null)[][]];
@@ -7,7 +7,7 @@ export type Columns = [number[], ...(number | null)[][]];
 /** Samples further apart than this have a gap between them: nobody looked. */
 const GAP_MILLIS = 3_500;
 
-export function columns(samples: readonly Sample[], picks: ((sample: Sample) => number | null)[]): Columns {
+export function columns<T extends { atMillis: number }>(samples: readonly T[], picks: ((sample: T) => number | null)[], gapMillis = GAP_MILLIS): Columns {
   const seconds: number[] = [];
   const lines: (number | null)[][] = picks.map(() => []);
   const row = (atMillis: number, value: (line: number) => number | null): void => {
@@ -16,7 +16,7 @@ export function columns(samples: readonly Sample[], picks: ((sample: Sample) => 
   };
   let before = Infinity;
   for (const sample of samples) {
-    if (sample.atMillis - before > GAP_MILLIS) row(before + 1000, () => null);
+    if (sample.atMillis - before > gapMillis) row(before + 1000, () => null);
     row(sample.atMillis, (line) => picks[line]?.(sample) ?? null);
     before = sample.atMillis;
   }

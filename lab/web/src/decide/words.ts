@@ -60,3 +60,23 @@ function two(part: number): string {
 export function plural(number: number, one: string, many = `${one}s`): string {
   return `${count(number)} ${number === 1 ? one : many}`;
 }
+
+/** Messages a second: 0.4/s, 1,204/s. */
+export function rate(perSecond: number): string {
+  return `${perSecond > 0 && perSecond < 10 ? perSecond.toFixed(1) : count(perSecond)}/s`;
+}
+
+/** How long a message has waited; a dash where none does. */
+export function waited(sinceMillis: number | null): string {
+  return sinceMillis === null ? '–' : age(Date.now() - sinceMillis);
+}
+
+export function queueName({ topic, group, queue }: { topic: string; group: string; queue: number }): string {
+  return `${topic} / ${group} / ${queue}`;
+}
+
+/** As the browser's field wants it: the reader's own time. */
+export function localTime(millis: number): string {
+  const at = new Date(millis);
+  return new Date(millis - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
+}

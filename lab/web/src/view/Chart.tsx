@@ -125,7 +125,7 @@ function Canvas(props: CanvasProps) {
   useEffect(() => {
     if (plot.current !== null) show(plot.current, props);
   }, [props.data, props.window.untilMillis, props.markers]);
-  return <div ref={place} class="canvas" style={{ height: `${props.height ?? HEIGHT}px` }} role="img" aria-label={`${props.title}, drawn over the last minutes; the table button shows the figures`} />;
+  return <div ref={place} class="canvas" style={{ height: `${props.height ?? HEIGHT}px` }} role="img" aria-label={`${props.title}, drawn over time; the table button shows the figures`} />;
 }
 
 function show(plot: uPlot, { data, window }: CanvasProps): void {

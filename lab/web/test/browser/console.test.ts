@@ -10,6 +10,8 @@ import { FakeLab } from './FakeLab';
 const NODES = ['mq1', 'mq2', 'mq3'];
 const AGAIN = '/v1/console/send-again';
 const CONFIG = '/v1/config';
+/** What is not special about a group. */
+const USUAL = { paused: false, broadcasts: false, causes: [], sentPerSecond: null, deliveredPerSecond: null, quotas: {} };
 
 let browser: Browser;
 let node: FakeLab;
@@ -39,6 +41,7 @@ function members(): Members {
       replicas: NODES.map((name) => ({ node: name, end: 8_000_000, lagBytes: 0, inSync: true })),
     })),
     warnings: [],
+    stuck: [],
   };
 }
 
@@ -99,7 +102,14 @@ afterAll(async () => {
 beforeEach(() => {
   node.begin();
   say('members', members());
-  say('access', { mayChange: true });
+  say('access', { mayChange: true, mayRedrive: true, mayChangeGroup: true, person: null });
+  const at = Date.now();
+  const samples = [2, 1].map((ago) => ({ atMillis: at - ago * 10_000, inPerSecond: 300, outPerSecond: 600, p50Millis: 1.5, p99Millis: 9, lag: 17 }));
+  const events = [{ atMillis: at - 15_000, kind: 'leader', text: 'mq1 leads broker-a in term 4', who: '', seenBy: NODES }];
+  say('history', { node: 'mq2', fromMillis: at - 3_600_000, untilMillis: at, stepMillis: 10_000, samples, events, moreEvents: false });
+  say('quotas', { quotas: [{ who: 'group:billing', limits: { out: '50/s' } }], throttled: [], missing: ['mq3'] });
+  const policies = [{ subject: 'role billing', resource: 'Group:billing', decision: 'Allow', actions: ['Sub'], sources: [] }];
+  say('users', { mode: 'enforcing', users: [{ user: 'ann', superUser: false, enabled: true, roles: ['billing'] }], policies });
   sayRetention('72h', 'default');
   say('topics', { count: 1, topics: [{ topic: 'orders', readQueues: 8, writeQueues: 8, permission: 6, messages: 120_331, bytes: 126_000_000 }] });
   say('topic', {
@@ -112,18 +122,20 @@ beforeEach(() => {
     attributes: { 'reserve.size': '10GiB' },
     queues: [{ group: 'broker-a', queue: 0, minOffset: 0, maxOffset: 120_331 }],
     consumers: [{ consumer: 'billing', lag: 17 }],
+    producers: [{ sender: 'shop', host: '10.0.0.9', perSecond: 12.5, messages: 120_331 }],
+    missing: [],
   });
-  const billing = { consumer: 'billing', lag: 17, waitingSinceMillis: Date.now() - 42_000, clients: 3, deadLetters: 2 };
-  const idle = { consumer: 'search-index-of-the-whole-catalogue', lag: null, waitingSinceMillis: null, clients: 0, deadLetters: 0 };
+  const billing = { ...USUAL, consumer: 'billing', lag: 17, waitingSinceMillis: Date.now() - 42_000, clients: 3, deadLetters: 2 };
+  const idle = { ...USUAL, consumer: 'search-index-of-the-whole-catalogue', lag: null, waitingSinceMillis: null, clients: 0, deadLetters: 0 };
   say('consumers', { count: 2, consumers: [billing, idle] });
-  say('consumer', { ...billing, queues: [], connected: [{ client: '10.0.0.9@4711', address: '10.0.0.9:50112', language: 'JAVA', version: 513 }] });
+  say('consumer', { ...billing, queues: [], connected: [{ client: '10.0.0.9@4711', address: '10.0.0.9:50112', language: 'JAVA', release: '5.5.0', subscriptions: [{ topic: 'orders', expression: '*' }] }] });
   say('messages', { messages: [message('{"order":1204}')], next: null });
   say('dead-letters', { messages: [message('{"order":1204}', { sentAgainAtMillis: [] })], next: null });
 });
 
 describe('the console', () => {
   test('shows how far each mirror is behind, and never 0 for what is not known', async () => {
-    const late = { consumer: 'trijet-mirror-west', lag: 200, waitingSinceMillis: Date.now() - 300_000, clients: 0, deadLetters: 0 };
+    const late = { ...USUAL, consumer: 'trijet-mirror-west', lag: 200, waitingSinceMillis: Date.now() - 300_000, clients: 0, deadLetters: 0 };
     const unknown = { ...late, consumer: 'trijet-mirror-north', lag: null, waitingSinceMillis: null };
     say('consumers', { count: 3, consumers: [unknown, late, { ...unknown, consumer: 'trijet-mirror-back-target' }] });
     await go('cluster');
@@ -219,8 +231,8 @@ describe('the console', () => {
   });
 
   test('shows what a group that pops has in flight', async () => {
-    const queue = { topic: 'orders', group: 'broker-a', queue: 0, next: 5, end: 1_000, lag: 40, inFlight: 32, retried: 7, waitingSinceMillis: null };
-    say('consumer', { consumer: 'billing', lag: 40, waitingSinceMillis: null, clients: 0, deadLetters: 0, queues: [queue], connected: [] });
+    const queue = { topic: 'orders', group: 'broker-a', queue: 0, next: 5, end: 1_000, lag: 40, inFlight: 32, retried: 7, waitingSinceMillis: null, owner: null, locked: false };
+    say('consumer', { ...USUAL, consumer: 'billing', lag: 40, waitingSinceMillis: null, clients: 0, deadLetters: 0, queues: [queue], connected: [] });
     await go('consumers?name=billing');
     await page.getByRole('columnheader', { name: 'of them in flight' }).waitFor();
     await page.getByRole('row', { name: 'orders / broker-a / 0 5 1,000 40 32 7' }).waitFor();
@@ -244,8 +256,8 @@ describe('the console', () => {
   });
 
   test('divides what the node tells as a whole, such as connections', async () => {
-    const connected = Array.from({ length: 120 }, (_, row) => ({ client: `client-${row}`, address: `10.0.0.${row}:1`, language: 'JAVA', version: 513 }));
-    say('consumer', { consumer: 'billing', lag: 0, waitingSinceMillis: null, clients: 120, deadLetters: 0, queues: [], connected });
+    const connected = Array.from({ length: 120 }, (_, row) => ({ client: `client-${row}`, address: `10.0.0.${row}:1`, language: 'JAVA', release: '5.5.0', subscriptions: [{ topic: 'orders', expression: '*' }] }));
+    say('consumer', { ...USUAL, consumer: 'billing', lag: 0, waitingSinceMillis: null, clients: 120, deadLetters: 0, queues: [], connected });
     await go('consumers?name=billing');
     const clients = page.getByRole('region', { name: 'Clients' });
     await clients.getByText('1 to 50 of 120').waitFor();
@@ -331,6 +343,19 @@ describe('the console', () => {
     }
   });
 
+  test('shows a team the dead letters of its own group, and no reset that it may not do', async () => {
+    say('access', { mayChange: false, why: 'no matched policies', mayRedrive: true, mayChangeGroup: false, person: 'ann' });
+    await page.goto('about:blank');
+    await go('dead-letters?consumer=billing');
+    await page.getByRole('button', { name: /^Send again: / }).waitFor();
+    await go('consumers?name=billing');
+    await page.getByText('to reset or pause this group').waitFor();
+    expect(await page.getByRole('region', { name: 'Actions' }).count()).toBe(0);
+    await page.getByRole('button', { name: 'Log out ann' }).click();
+    await expect.poll(() => node.asked.map(({ path }) => path)).toEqual(['/logout']);
+    await page.goto('about:blank');
+  });
+
   test('keeps what it knew when the node falls silent, and says so', async () => {
     await go('cluster');
     await page.getByText('3 nodes answer').waitFor();
@@ -342,7 +367,7 @@ describe('the console', () => {
   test('is accessible in light and dark, and fits a telephone', async () => {
     for (const [scheme, width, height] of [['light', 1280, 440], ['dark', 375, 720]] as const) {
       const look = await open(browser, `${node.url}/console`, { scheme, width, height });
-      for (const view of ['cluster', 'topics', 'topics?name=orders', 'consumers', 'consumers?name=billing', 'messages?topic=orders', 'dead-letters?consumer=billing', 'settings?key=retention', 'settings']) {
+      for (const view of ['cluster', 'history', 'access', 'topics', 'topics?name=orders', 'consumers', 'consumers?name=billing', 'messages?topic=orders', 'dead-letters?consumer=billing', 'settings?key=retention', 'settings']) {
         await look.goto(`${node.url}/console#/${view}`);
         await look.locator('main .panel').last().waitFor();
         await expect.poll(() => look.getByText('Asking the node').count()).toBe(0);

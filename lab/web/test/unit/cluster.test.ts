@@ -11,6 +11,7 @@ function members(change: (members: Members) => void): Members {
     members: nodes.map((node) => ({ node, answers: true, state: 'alive', silentMillis: 0, startedAtMillis: 1, diskUsed: 0, refusals: [], messagesInPerSecond: 0, messagesOutPerSecond: 0 })),
     groups: [{ group: 'a', mode: 'raft', leader: 'n0', term: 1, replicas: nodes.map((node) => ({ node, end: 1, lagBytes: 0, inSync: true })) }],
     warnings: [],
+    stuck: [],
   };
   change(whole);
   return whole;
@@ -45,4 +46,11 @@ describe('the state of a cluster', () => {
 
 test('permissions are words', () => {
   expect([6, 4, 2, 0].map(permission)).toEqual(['read and write', 'read only', 'write only', 'closed']);
+});
+
+describe('a stuck consumer group', () => {
+  test('keeps the cluster from being called healthy', () => {
+    const state = clusterState(members(({ stuck }) => stuck.push({ consumer: 'billing', standsMillis: 40_000 })));
+    expect(state).toMatchObject({ level: 'degraded', word: 'Consumers stuck' });
+  });
 });

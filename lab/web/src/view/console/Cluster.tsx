@@ -3,6 +3,7 @@ import type { BrokerName, Member, Members } from '../../contract/console';
 import { clusterState } from '../../decide/cluster';
 import { age, bytes, count } from '../../decide/words';
 import type { Known } from '../../state/answers';
+import { linkTo } from '../../state/place';
 import { LeaderMark, Mark } from '../Mark';
 import { Mirrors } from './Mirrors';
 import { Answered, Table, type Column } from './Parts';
@@ -15,6 +16,7 @@ export function Cluster({ members }: { members: Known<Members> }) {
         {(body) => (
           <>
             <Verdict members={body} />
+            {body.stuck.length > 0 && <Stuck groups={body.stuck} />}
             <section class="panel" aria-label="Broker names">
               <h2>Broker names</h2>
               <Table caption="Broker names" columns={groupColumns(body)} rows={body.groups} keyOf={({ group }) => group} />
@@ -40,6 +42,24 @@ function Verdict({ members }: { members: Members }) {
         <strong>{word}</strong>
         <span>{text}</span>
       </p>
+    </section>
+  );
+}
+
+function Stuck({ groups }: { groups: Members['stuck'] }) {
+  return (
+    <section class="panel" aria-label="Stuck consumer groups">
+      <h2>Stuck consumer groups</h2>
+      <p class="hint">Each group's page says why. Pause or delete a group that is meant to stand still.</p>
+      <Table
+        caption="Stuck consumer groups"
+        rows={groups}
+        keyOf={({ consumer }) => consumer}
+        columns={[
+          { title: 'consumer group', show: ({ consumer }) => <a href={linkTo('consumers', { name: consumer })}>{consumer}</a> },
+          { title: 'has not moved for', isNumber: true, show: ({ standsMillis }) => age(standsMillis) },
+        ]}
+      />
     </section>
   );
 }

@@ -4,12 +4,15 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Members } from '../../contract/console';
 import { useAnswer } from '../../state/answers';
 import { linkTo, place } from '../../state/place';
+import { Access } from './Access';
 import { Cluster } from './Cluster';
+import { History } from './History';
+import { Logout } from './Login';
 import { Settings } from './Settings';
 import { DATA_VIEWS } from './views';
 
-/** The views after Cluster. Settings is on nodes only: it shows one node's configuration, and the lab does not pass `/v1/config` on. */
-const VIEWS = [...DATA_VIEWS, { path: 'settings', title: 'Settings', show: Settings }];
+/** The views after Cluster. The lab has a history of its own, and no users; Settings shows one node's configuration. */
+const VIEWS = [{ path: 'history', title: 'History', show: History }, ...DATA_VIEWS, { path: 'access', title: 'Users and quotas', show: Access }, { path: 'settings', title: 'Settings', show: Settings }];
 
 /** How often figures of the whole cluster are asked for while somebody looks. */
 const LOOK_MILLIS = 3_000;
@@ -54,6 +57,7 @@ export function Console() {
             </a>
           ))}
         </nav>
+        <Logout />
       </header>
       <main id="main" ref={main} tabIndex={-1} aria-label={title}>
         {view === undefined ? <Cluster members={members} /> : <Shown view={view.show} />}

@@ -20,7 +20,7 @@ export function DeadLetters() {
   const consumer = query.get('consumer');
   return (
     <div class="console">
-      <ForTrusted>{() => (consumer === null ? <Groups query={query} /> : <Letters consumer={consumer} after={query.get('after')} />)}</ForTrusted>
+      <ForTrusted consumer={consumer}>{() => (consumer === null ? <Groups query={query} /> : <Letters consumer={consumer} after={query.get('after')} />)}</ForTrusted>
     </div>
   );
 }
@@ -86,7 +86,7 @@ function Letters({ consumer, after }: { consumer: string; after: string | null }
             <section class="panel" aria-label="Dead letters">
               <ul class="messages">
                 {messages.map((message) => (
-                  <MessageEntry key={message.id} message={message} isOpen={false}>
+                  <MessageEntry key={message.id} message={message} isOpen={false} consumer={consumer}>
                     <SendAgain consumer={consumer} letter={message} again={known.again} />
                   </MessageEntry>
                 ))}

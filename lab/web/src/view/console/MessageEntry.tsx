@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ComponentChildren } from 'preact';
 import type { Message } from '../../contract/console';
+import { indented } from '../../decide/json';
 import { bytes, count, dayAndTime } from '../../decide/words';
 import { useUnpacked } from '../../state/unpacked';
+import { MessageActions } from './MessageActions';
 
-/** One message: a line, and all of it when it is opened. Its body is only ever text. */
-export function MessageEntry({ message, isOpen, children }: { message: Message; isOpen: boolean; children?: ComponentChildren }) {
+/** One message: a line, and all of it when it is opened. Its body is only ever text. `consumer` is the group whose dead letter it is. */
+export function MessageEntry({ message, isOpen, consumer, children }: { message: Message; isOpen: boolean; consumer?: string; children?: ComponentChildren }) {
   const body = useUnpacked(message.body);
   return (
     <li class="message">
@@ -17,7 +19,7 @@ export function MessageEntry({ message, isOpen, children }: { message: Message; 
           {message.tag !== null && <span class="facts">tag {message.tag}</span>}
         </summary>
         <pre tabIndex={0} aria-label="Body">
-          {body.text}
+          {(body.encoding === 'utf-8' && indented(body.text)) || body.text}
         </pre>
         <p class="facts">{bodyFacts(body)}</p>
         <dl class="properties">
@@ -29,6 +31,7 @@ export function MessageEntry({ message, isOpen, children }: { message: Message; 
             <Fact key={name} name={name} value={value} />
           ))}
         </dl>
+        <MessageActions message={message} consumer={consumer} />
       </details>
       {children}
     </li>

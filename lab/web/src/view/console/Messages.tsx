@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useState } from 'preact/hooks';
 import type { MessagePage, TopicList } from '../../contract/console';
+import { localTime } from '../../decide/words';
 import { useAnswer } from '../../state/answers';
 import { linkTo, place } from '../../state/place';
 import { ForTrusted } from './Login';
@@ -83,12 +84,6 @@ function Form(props: { topic: string; by: By; value: string }) {
       </button>
     </form>
   );
-}
-
-/** As the browser's field wants it: the reader's own time. */
-function localTime(millis: number): string {
-  const at = new Date(millis);
-  return new Date(millis - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
 }
 
 function Found({ query, by }: { query: URLSearchParams; by: By }) {

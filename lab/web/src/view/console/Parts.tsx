@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
+import type { Problem } from '../../contract/types';
 import type { Known } from '../../state/answers';
 import { orderedBy } from '../../decide/order';
 import { count } from '../../decide/words';
@@ -147,6 +148,11 @@ export function Answered<T>({ known, children }: { known: Known<T>; children: (b
       {body !== null && children(body)}
     </>
   );
+}
+
+/** What came of a change: the node's reason, or `done`. */
+export function Outcome({ problem, done }: { problem: Problem | null; done: string }) {
+  return <span role="status">{problem === null ? done : <strong class="alarm">{`${sentence(problem.detail)} ${sentence(problem.hint)}`}</strong>}</span>;
 }
 
 export function sentence(text: string): string {

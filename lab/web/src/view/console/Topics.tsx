@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { TopicDetail, TopicList } from '../../contract/console';
 import { permission } from '../../decide/cluster';
-import { bytes, count, plural } from '../../decide/words';
+import { bytes, count, plural, rate } from '../../decide/words';
 import { useAnswer } from '../../state/answers';
 import { goTo, linkTo, place, visit } from '../../state/place';
 import { Answered, LongTable, Pages, Search, Table } from './Parts';
@@ -67,6 +67,31 @@ function List({ query }: { query: URLSearchParams }) {
   );
 }
 
+function Producers({ topic: { producers, missing } }: { topic: TopicDetail }) {
+  return (
+    <section class="panel" aria-label="Producers">
+      <h2>Producers</h2>
+      <p class="hint">
+        {producers.length === 0 ? 'Nothing was sent in the last day, or since the nodes started.' : `${rate(producers.reduce((sum, { perSecond }) => sum + perSecond, 0))} in the last minute.`}
+        {missing.length > 0 && ` What ${missing.join(', ')} counted is missing.`}
+      </p>
+      {producers.length > 0 && (
+        <LongTable
+          caption="Producers"
+          rows={producers}
+          keyOf={({ sender, host }) => `${sender} ${host}`}
+          columns={[
+            { title: 'user or producer group', value: ({ sender }) => sender, show: ({ sender }) => sender },
+            { title: 'host', value: ({ host }) => host, show: ({ host }) => host },
+            { title: 'last minute', isNumber: true, value: ({ perSecond }) => perSecond, show: ({ perSecond }) => rate(perSecond) },
+            { title: 'messages, last day', isNumber: true, value: ({ messages }) => messages, show: ({ messages }) => count(messages) },
+          ]}
+        />
+      )}
+    </section>
+  );
+}
+
 function One({ name }: { name: string }) {
   const known = useAnswer<TopicDetail>(`/v1/console/topic?name=${encodeURIComponent(name)}`, LOOK_MILLIS);
   return (
@@ -94,6 +119,7 @@ function One({ name }: { name: string }) {
                 </p>
               )}
             </section>
+            <Producers topic={topic} />
             <section class="panel" aria-label="Consumer groups">
               <h2>Consumer groups</h2>
               {topic.consumers.length === 0 ? (

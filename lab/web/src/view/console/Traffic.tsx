@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { TrafficList } from '../../contract/console';
-import { bytes, count } from '../../decide/words';
+import type { Members, TrafficList } from '../../contract/console';
+import { age, bytes, count } from '../../decide/words';
 import { useAnswer } from '../../state/answers';
 import { goTo, linkTo, place, visit } from '../../state/place';
 import { Answered, Pages, Search, Table } from './Parts';
 
 const LOOK_MILLIS = 10_000;
+const DAY_MILLIS = 86_400_000;
 const PAGE = 100;
 
 /** By what the traffic can be told apart; `view` shows one of them. */
@@ -25,6 +26,8 @@ export function Traffic() {
   const wanted = { by: kind.by, search, sort };
   const asked = new URLSearchParams({ ...wanted, from: String(from), limit: String(PAGE) });
   const known = useAnswer<TrafficList>(`/v1/console/traffic?${asked}`, LOOK_MILLIS, `traffic-${kind.by}`);
+  const members = useAnswer<Members>('/v1/console/members', LOOK_MILLIS).body?.members ?? [];
+  const restarted = members.filter(({ startedAtMillis }) => startedAtMillis !== null && Date.now() - startedAtMillis < DAY_MILLIS);
   const name = (text: string) => (kind.view === null ? text : <a href={linkTo(kind.view, { name: text })}>{text}</a>);
   return (
     <div class="console">
@@ -44,6 +47,7 @@ export function Traffic() {
             <h2>The last 24 hours</h2>
             <p class="hint">
               {kind.what}.{missing.length > 0 && ` What ${missing.join(', ')} counted is missing.`}
+              {restarted.map(({ node, startedAtMillis }) => ` ${node} has counted only since its start, ${age(Date.now() - startedAtMillis!)} ago.`)}
             </p>
             {number === 0 ? (
               <p class="empty">{search === '' ? 'There was no traffic.' : 'None has this in its name.'}</p>

@@ -10,6 +10,7 @@ import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.cli.ConsumeCommand;
 import io.trijet.tools.cli.ExportCommand;
 import io.trijet.tools.cli.GroupCommand;
+import io.trijet.tools.cli.HistoryCommand;
 import io.trijet.tools.cli.LeaderCommand;
 import io.trijet.tools.cli.MessageCommand;
 import io.trijet.tools.cli.MirrorCommand;
@@ -29,7 +30,7 @@ import io.trijet.tools.cli.ZoneCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
-/// The operator's command line: `trijet status`, `send`, `consume`, `promote`, `verify`, `leader`, `node`,
+/// The operator's command line: `trijet status`, `history`, `send`, `consume`, `promote`, `verify`, `leader`, `node`,
 /// `cluster`, `broker`, `balancer`, `zone`, `recover`, `upgrade`, `config`, `topic`, `group`, `message`, `mirror`,
 /// `user`, `acl`, `quota`, `apply`, `export` and `takeover`.
 @Command(
@@ -39,6 +40,7 @@ import picocli.CommandLine.ScopeType;
         description = "Talks to a cluster: who leads, messages in and out, topics and groups.",
         subcommands = {
             StatusCommand.class,
+            HistoryCommand.class,
             SendCommand.class,
             ConsumeCommand.class,
             PromoteCommand.class,

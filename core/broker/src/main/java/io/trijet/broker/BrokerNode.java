@@ -25,8 +25,6 @@ import io.trijet.environment.Connection;
 import io.trijet.environment.Environment;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Frame;
-import io.trijet.protocol.access.Action;
-import io.trijet.protocol.access.Credentials;
 import io.trijet.replication.Membership;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.RecoveryOutcome;
@@ -300,12 +298,6 @@ public final class BrokerNode implements AutoCloseable {
     /// All nodes of the cluster.
     public Set<NodeId> members() {
         return detector.all().keySet();
-    }
-
-    /// Why a user who gives the secret itself, as over HTTP, may not do this to the cluster; empty if it may.
-    /// `what` and `host` are for the log.
-    public Optional<String> refusal(Credentials given, Action action, String what, String host) {
-        return access().refusal(given, action, what, host);
     }
 
     /// Who may do what.

@@ -15,6 +15,7 @@ import io.trijet.protocol.SignedText;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.protocol.access.SuperUserFile;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.GroupConfig;
@@ -206,7 +207,7 @@ final class AccessTest {
         away.start();
         var client = client(2, TEAM_A);
         for (int millis = 0; millis < 5000 && !client.isAnswered(1); millis++) {
-            assertThat(away.broker().refusal(TEAM_A, Action.GET, "test", "10.0.1.1"))
+            assertThat(away.broker().access().refusal(TEAM_A, OperatorAccess.toCluster(Action.GET), "test", "10.0.1.1"))
                     .isPresent();
             if (client.isClosed || millis == 0) {
                 client = client(2, TEAM_A);
@@ -533,7 +534,7 @@ final class AccessTest {
     private static Optional<String> denialOf(TestCluster cluster, SignedText by) {
         var results = new ArrayList<Result>();
         var pending = new PendingResult(new Address("10.0.1.9", 1), results::add);
-        var sender = new Principal("client", Language.GO, Optional.of(by), new CloseListeners());
+        var sender = new Principal("client", Language.GO, "5.1.2", Optional.of(by), new CloseListeners());
         cluster.node(0)
                 .broker()
                 .parts()

@@ -206,8 +206,8 @@ final class CopiesTest {
             assertThat(page.next()).isEqualTo(wanted.isBackwards() ? 1 : 2);
             assertThat(page.isAtEnd()).isFalse();
         }
-        assertThat(heard(whenKnown ->
-                        requests.askMember(self, NAMES.get(SHARD), RequestCode.GET_BROKER_RUNTIME_INFO, whenKnown)))
+        assertThat(heard(whenKnown -> requests.askMember(
+                        self, NAMES.get(SHARD), RequestCode.GET_BROKER_RUNTIME_INFO, Fields.NONE, whenKnown)))
                 .isEmpty();
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.log.QueuePage.Start;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.message.MessageCodec;
@@ -39,7 +40,11 @@ class OperatorRequestsTest {
                 .broker()
                 .requests()
                 .askMember(
-                        new NodeId("n" + member), TestCluster.GROUP, RequestCode.GET_BROKER_RUNTIME_INFO, heard::add);
+                        new NodeId("n" + member),
+                        TestCluster.GROUP,
+                        RequestCode.GET_BROKER_RUNTIME_INFO,
+                        Fields.NONE,
+                        heard::add);
         cluster.until(() -> !heard.isEmpty());
         return heard.getFirst().map(answer -> TestClient.text(answer.body()));
     }

@@ -309,4 +309,41 @@ final class QuotasTest {
         second.takeAnswers();
         assertThat(second.stored).isOne();
     }
+
+    @Test
+    void the_consumers_of_a_group_share_its_quota_and_slow_no_other_group() {
+        for (int i = 0; i < 100; i++) world.send(TOPIC, 0, "m" + i);
+        set("group:g", Map.of(QuotaKind.MESSAGES_OUT.key(), "32/s"));
+
+        var seconds = new ArrayList<Long>();
+        long began = world.world.nanos();
+        for (var group : List.of("other", "other", "other", "g", "g", "g")) {
+            var consumer = world.connect();
+            world.heartbeat(world.leader(), consumer, "c" + seconds.size(), group, TOPIC, "*");
+            assertThat(world.ask(
+                                    world.leader(),
+                                    consumer,
+                                    RequestCode.PULL_MESSAGE,
+                                    ConsumerWorld.pull(group, TOPIC, 0, 0))
+                            .code())
+                    .isZero();
+            seconds.add((world.world.nanos() - began) / SECOND);
+        }
+
+        assertThat(seconds).containsExactly(0L, 0L, 0L, 0L, 0L, 1L);
+    }
+
+    @Test
+    void a_group_has_no_quota_for_sends() {
+        var change = new SettingsChange(new TreeMap<>(Map.of(QuotaKind.MESSAGES_IN.key(), "5/s")), List.of());
+
+        var answer = world.ask(
+                world.leader(),
+                world.connect(),
+                RequestCode.CHANGE_SETTINGS,
+                Fields.of("scope", "group:g"),
+                change.encode());
+
+        assertThat(answer.remark()).contains("a consumer group sends nothing");
+    }
 }

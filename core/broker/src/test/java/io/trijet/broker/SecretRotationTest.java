@@ -13,6 +13,7 @@ import io.trijet.protocol.SignedText;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.body.UserAccount;
 import io.trijet.protocol.body.UserInfo;
@@ -218,11 +219,18 @@ final class SecretRotationTest {
         var broker = cluster.node(1).broker();
         for (var user : List.of(FORMER, NEW)) assertThat(denialOfCall(user)).isEmpty();
         for (var user : List.of(FORMER, NEW))
-            assertThat(broker.refusal(user, Action.UPDATE, "test", "10.0.1.1")).isEmpty();
-        assertThat(broker.refusal(new Credentials("team", "x"), Action.UPDATE, "test", "10.0.1.1"))
+            assertThat(broker.access().refusal(user, OperatorAccess.toCluster(Action.UPDATE), "test", "10.0.1.1"))
+                    .isEmpty();
+        assertThat(broker.access()
+                        .refusal(
+                                new Credentials("team", "x"),
+                                OperatorAccess.toCluster(Action.UPDATE),
+                                "test",
+                                "10.0.1.1"))
                 .isPresent();
         assertDone(finish());
-        assertThat(broker.refusal(FORMER, Action.UPDATE, "test", "10.0.1.1")).isPresent();
+        assertThat(broker.access().refusal(FORMER, OperatorAccess.toCluster(Action.UPDATE), "test", "10.0.1.1"))
+                .isPresent();
         assertThat(denialOfCall(FORMER)).contains("check signature failed.");
     }
 

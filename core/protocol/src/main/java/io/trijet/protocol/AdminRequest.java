@@ -156,6 +156,26 @@ public sealed interface AdminRequest extends Request {
                             in.integer("count")),
                     cluster(UPDATE)),
             command(
+                    to("GET_NODE_ACTIVITY", 4022, MEMBERS, ANY_REPLICA),
+                    (in, _) -> new DescribeNodeActivity(in.number("startedMillis", 0), in.number("after", 0)),
+                    cluster(UPDATE)),
+            command(
+                    to("GET_SHARD_TOTALS", 4023, MEMBERS, ANY_REPLICA),
+                    (_, _) -> new DescribeShardTotals(),
+                    cluster(UPDATE)),
+            command(
+                    to("GET_GROUP_ACTIVITY", 4024, MEMBERS, ANY_REPLICA),
+                    (in, _) -> new DescribeGroupActivity(in.text("group")),
+                    cluster(UPDATE)),
+            command(
+                    to("GET_GROUP_MEMBERS", 4025, MEMBERS, ANY_REPLICA),
+                    (in, _) -> new MembersOfGroup(in.text("group")),
+                    cluster(UPDATE)),
+            command(
+                    to("GET_TOPIC_PRODUCERS", 4026, MEMBERS, ANY_REPLICA),
+                    (in, _) -> new ProducersOfTopic(in.text("topic")),
+                    cluster(UPDATE)),
+            command(
                     to("CHANGE_NODES", 4004, MEMBERS, LEADER),
                     (in, _) -> new ChangeNodes(in.text("list")),
                     cluster(UPDATE)));
@@ -248,6 +268,22 @@ public sealed interface AdminRequest extends Request {
 
     /// Answered with a `DayTraffic`.
     record DescribeDayTraffic() implements AdminRequest {}
+
+    /// Answered with a `NodeActivity`. The asker has the events up to number `after` of the process that started then.
+    /// With a negative `after` it wants none.
+    record DescribeNodeActivity(long startedMillis, long after) implements AdminRequest {}
+
+    /// Answered with `ShardTotals`.
+    record DescribeShardTotals() implements AdminRequest {}
+
+    /// Answered with a `GroupActivity`.
+    record DescribeGroupActivity(String group) implements AdminRequest {}
+
+    /// Answered with `GroupMembers`.
+    record MembersOfGroup(String group) implements AdminRequest {}
+
+    /// Answered with `TopicProducers`.
+    record ProducersOfTopic(String topic) implements AdminRequest {}
 
     record BrokerRuntimeInfo() implements AdminRequest {}
 

@@ -116,6 +116,16 @@ public final class RequestCode {
     public static final int GET_DAY_TRAFFIC = 4020;
     /// Trijet's own, between members.
     public static final int READ_QUEUE = 4021;
+    /// Trijet's own, between members.
+    public static final int GET_NODE_ACTIVITY = 4022;
+    /// Trijet's own, between members.
+    public static final int GET_SHARD_TOTALS = 4023;
+    /// Trijet's own, between members.
+    public static final int GET_GROUP_ACTIVITY = 4024;
+    /// Trijet's own, between members.
+    public static final int GET_GROUP_MEMBERS = 4025;
+    /// Trijet's own, between members.
+    public static final int GET_TOPIC_PRODUCERS = 4026;
     /// Trijet's own, of tools.
     public static final int AUTH_ROTATE_SECRET = 4041;
     /// Trijet's own, of tools.

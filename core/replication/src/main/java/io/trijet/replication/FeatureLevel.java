@@ -48,6 +48,11 @@ public final class FeatureLevel {
     /// Forced recovery, and the generations that it begins.
     public static final int RECOVERY = 4;
 
+    /// Quotas of consumer groups.
+    public static final int GROUP_QUOTAS = 4;
+    /// Members ask each other for events, totals and who reads a queue.
+    public static final int ACTIVITY = 4;
+
     public static final int NEWEST = OWNERSHIP;
 
     private static final String FILE = "LEVEL";

@@ -117,6 +117,12 @@ final class GrpcLoad {
                     Fields.of("scope", "client:v5-simple@" + machine),
                     quota.encode(),
                     GrpcClient.TIMEOUT_NANOS));
+        if (cluster.world().random("quota of a group").nextInt(4) == 0)
+            setup.add(new SimulatedClient.Ask(
+                    RequestCode.CHANGE_SETTINGS,
+                    Fields.of("scope", "group:v5-simple"),
+                    new SettingsChange(new TreeMap<>(Map.of(QuotaKind.MESSAGES_OUT.key(), "5")), List.of()).encode(),
+                    GrpcClient.TIMEOUT_NANOS));
         if (SimulatedUsers.areIn(plan)) SimulatedUsers.creation().forEach(setup::add);
         setup.start();
         demands.demand("what version 5 clients need is created", WITHIN_NANOS, setup::isDone);

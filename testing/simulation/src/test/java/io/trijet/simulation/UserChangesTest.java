@@ -9,6 +9,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.protocol.body.UserInfo;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.simulation.SimulatedClient.Reply;
@@ -115,7 +116,8 @@ final class UserChangesTest {
             var given = new Credentials(user, SECRET);
             return member.broker()
                     .orElseThrow()
-                    .refusal(given, Action.GET, "test", "10.0.0.1")
+                    .access()
+                    .refusal(given, OperatorAccess.toCluster(Action.GET), "test", "10.0.0.1")
                     .filter(why -> why.contains("no such user") || why.contains("does not know"))
                     .isEmpty();
         }

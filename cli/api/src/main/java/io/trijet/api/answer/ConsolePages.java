@@ -12,14 +12,26 @@ import java.util.Optional;
 public final class ConsolePages {
     private ConsolePages() {}
 
-    /// Whether the caller may see messages and change something.
+    /// Whether the caller may see messages and change something. Of the consumer group that was named: whether it may
+    /// read and redrive its dead letters, and reset and pause it. `person` has logged in at the provider.
     public record CallerAccess(
             boolean mayChange,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) String why) {}
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String why,
+            boolean mayRedrive,
+            boolean mayChangeGroup,
+            Optional<String> person) {}
 
     /// `node` is the one that answered, and `warnings` are its own.
     public record Members(
-            String cluster, String node, List<Member> members, List<BrokerName> groups, List<String> warnings) {}
+            String cluster,
+            String node,
+            List<Member> members,
+            List<BrokerName> groups,
+            List<String> warnings,
+            List<StuckGroup> stuck) {}
+
+    /// A consumer group that is not paused, and has not moved in a queue for so long although messages wait there.
+    public record StuckGroup(String consumer, long standsMillis) {}
 
     /// What nobody told of a member is empty.
     public record Member(
@@ -41,12 +53,19 @@ public final class ConsolePages {
     /// A part of the topics; `count` is how many there are.
     public record TopicList(int count, List<TopicRow> topics) {}
 
-    /// `attributes` are those of RocketMQ that the topic has, such as `reserve.time`.
+    /// `attributes` are those of RocketMQ that the topic has, such as `reserve.time`. `missing` are the nodes whose
+    /// producers are not listed.
     public record TopicPage(
             @JsonUnwrapped TopicRow topic,
             Map<String, String> attributes,
             List<TopicQueue> queues,
-            List<TopicConsumer> consumers) {}
+            List<TopicConsumer> consumers,
+            List<TopicProducer> producers,
+            List<String> missing) {}
+
+    /// `sender` is a user or, without users, a producer group. `perSecond` are messages of the last minute, `messages`
+    /// those of the last day.
+    public record TopicProducer(String sender, String host, double perSecond, long messages) {}
 
     public record TopicQueue(String group, int queue, long minOffset, long maxOffset) {}
 
@@ -61,16 +80,33 @@ public final class ConsolePages {
     /// A part of the consumer groups; `count` is how many there are.
     public record ConsumerList(int count, List<ConsumerSummary> consumers) {}
 
-    /// `waitingSinceMillis` is when the oldest message was stored that the group has yet to read.
+    /// `waitingSinceMillis` is when the oldest message was stored that the group has yet to read. The lag of a group
+    /// that `broadcasts` is known to its clients only.
     public record ConsumerSummary(
-            String consumer, Optional<Long> lag, Optional<Long> waitingSinceMillis, int clients, long deadLetters) {}
+            String consumer,
+            Optional<Long> lag,
+            Optional<Long> waitingSinceMillis,
+            int clients,
+            long deadLetters,
+            boolean paused,
+            boolean broadcasts,
+            List<LagCause> causes) {}
 
+    /// Why a group is behind: a word for programs, and a sentence for people.
+    public record LagCause(String kind, String text) {}
+
+    /// The rates are messages of the last minute; empty if a leader did not answer. `quotas` are the group's own.
     public record ConsumerPage(
             @JsonUnwrapped ConsumerSummary consumer,
             Optional<List<ConsumedQueue>> queues,
-            List<ConnectedClient> connected) {}
+            List<ConnectedClient> connected,
+            Optional<Double> sentPerSecond,
+            Optional<Double> deliveredPerSecond,
+            Map<String, String> quotas) {}
 
     /// Of the `lag`, `inFlight` messages are popped and not acknowledged, and `retried` of these more than once.
+    /// `owner` is the client that has locked it, or pulled it last. `standsMillis` is how long the group has not
+    /// moved in it although messages wait.
     public record ConsumedQueue(
             String topic,
             String group,
@@ -80,7 +116,24 @@ public final class ConsolePages {
             long lag,
             long inFlight,
             long retried,
-            Optional<Long> waitingSinceMillis) {}
+            Optional<Long> waitingSinceMillis,
+            Optional<String> owner,
+            boolean locked,
+            long standsMillis) {
+        /// For people: `orders/broker-a/3`.
+        public String label() {
+            return topic + "/" + group + "/" + queue;
+        }
+    }
 
-    public record ConnectedClient(String client, String address, String language, int version) {}
+    public record ConnectedClient(
+            String client,
+            String address,
+            String language,
+            int version,
+            Optional<String> release,
+            List<ClientSubscription> subscriptions) {}
+
+    /// `expression` is of tags, or of SQL.
+    public record ClientSubscription(String topic, String expression) {}
 }

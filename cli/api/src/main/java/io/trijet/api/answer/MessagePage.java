@@ -32,6 +32,9 @@ public record MessagePage(List<ListedMessage> messages, Optional<String> next) {
             Map<String, String> properties,
             Optional<BodyText> body) {}
 
+    /// The whole body as it is stored, in Base64. `compression` is how the client compressed it, if it did.
+    public record StoredBody(String base64, Optional<String> compression) {}
+
     /// The beginning of a message's body as text: UTF-8, or hexadecimal digits of anything else.
     ///
     /// `encoding` is `utf-8`, `hex`, or how the client compressed the body: the digits are those of the compressed

@@ -3,12 +3,10 @@ package io.trijet.tools.apply;
 
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
-import io.trijet.protocol.name.SettingScope.Kind;
 import io.trijet.tools.apply.YamlValue.Member;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,17 +16,16 @@ record ScopeReader(Faults faults) {
     static final List<String> QUOTAS =
             Arrays.stream(QuotaKind.values()).map(QuotaKind::option).toList();
 
-    private static final Set<Kind> WITH_QUOTAS = Set.of(Kind.USER, Kind.CLIENT, Kind.TOPIC);
-
     static boolean hasQuotas(SettingScope scope) {
-        return WITH_QUOTAS.contains(scope.kind());
+        return scope.kind().hasQuotas();
     }
 
     SortedMap<String, String> quotas(Member scope) {
         if (SettingScope.parse(scope.key()).filter(ScopeReader::hasQuotas).isEmpty())
             faults.add(
                     scope.place(),
-                    "'" + scope.key() + "' has no quotas: write user:NAME, client:ID or topic:NAME, or * for the name");
+                    "'" + scope.key()
+                            + "' has no quotas: write user:NAME, client:ID, topic:NAME or group:NAME, or * for the name");
         var quotas = new TreeMap<String, String>();
         for (var member : scope.value().members("quotas, such as 'in: 1000/s'", faults)) {
             var kind = Arrays.stream(QuotaKind.values())
@@ -36,15 +33,15 @@ record ScopeReader(Faults faults) {
                     .findFirst();
             if (kind.isEmpty()) faults.addUnknown(member, "a quota", QUOTAS);
             else
-                quota(member, kind.get())
+                quota(scope.key(), member, kind.get())
                         .ifPresent(value -> quotas.put(kind.get().key(), value));
         }
         return quotas;
     }
 
-    private Optional<String> quota(Member member, QuotaKind kind) {
+    private Optional<String> quota(String scope, Member member, QuotaKind kind) {
         var text = member.value().text().orElse("");
-        var fault = kind.fault(text);
+        var fault = SettingScope.parse(scope).flatMap(kind::faultFor).or(() -> kind.fault(text));
         fault.ifPresent(what -> faults.add(member.value().place(), what));
         return fault.isEmpty() ? Optional.of(kind.text(kind.parse(text))) : Optional.empty();
     }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.api.answer.ConsolePages;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.tools.apply.RetryDelays;
+import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,10 +17,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet group list|create|delete|status`.
+/// `trijet group list|describe|create|delete|status|reset|pause|resume`.
 @Command(
         name = "group",
         header = "List and change consumer groups",
+        subcommands = ResetCommand.class,
         description = "Looks at and changes consumer groups.")
 public final class GroupCommand {
     private static final String GROUP = "GROUP";
@@ -113,13 +116,53 @@ public final class GroupCommand {
         return context.done(Map.of("deleted", group), "group " + group + " is deleted");
     }
 
+    @Command(
+            description =
+                    "Why a group is behind: the cause, rates, clients with their subscriptions, and the owner of each queue.")
+    int describe(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
+            throws Failure, InterruptedException {
+        var page = ConsoleClient.get(context, "consumer", Map.of("name", group), ConsolePages.ConsumerPage.class);
+        context.output.print(page, () -> new GroupReport(page, System.currentTimeMillis()).text());
+        return ExitCode.DONE;
+    }
+
+    @Command(description = "Stops deliveries to a group. Its consumers stay connected, and finish what they have.")
+    int pause(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
+            throws Failure, InterruptedException {
+        return setPaused(context, group, true);
+    }
+
+    @Command(description = "Lets a paused group go on where it was.")
+    int resume(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
+            throws Failure, InterruptedException {
+        return setPaused(context, group, false);
+    }
+
+    private static int setPaused(NodesContext context, String group, boolean isPaused)
+            throws Failure, InterruptedException {
+        var change = Map.of("consumer", group, "paused", isPaused);
+        try (var console = ConsoleClient.of(context)) {
+            console.post("pause", change);
+        }
+        return context.done(change, "group " + group + (isPaused ? " is paused" : " is resumed"));
+    }
+
     /// One queue of a group, as it is shown.
     record QueueRow(
             String topic, String group, int queue, long brokerOffset, long consumerOffset, long lag, long last) {}
 
     @Command(description = "How far a group is, queue by queue.")
     int status(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group) throws Failure {
-        var rows = context.admin().consumeStats(group).entrySet().stream()
+        var admin = context.admin();
+        var queues = admin.consumeStats(group);
+        if (queues.isEmpty()
+                && admin.groups().stream().noneMatch(known -> known.name().equals(group)))
+            throw new Failure(ExitCode.NO, "there is no consumer group " + group, "trijet group list");
+        if (admin.broadcasts(group)) {
+            context.output.tell("group " + group + " broadcasts: only its clients know how far they are");
+            queues.clear();
+        }
+        var rows = queues.entrySet().stream()
                 .map(entry -> new QueueRow(
                         entry.getKey().topic(),
                         entry.getKey().brokerName(),

@@ -8,16 +8,12 @@ import io.trijet.protocol.text.PlainLine;
 import io.trijet.protocol.text.TextTable;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -25,15 +21,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet message find|trace|dead|again`: what the nodes' console shows, from a terminal.
+/// `trijet message find|trace|body|dead|again`: what the nodes' console shows, from a terminal.
 @Command(
         name = "message",
         header = "Find and trace messages; send dead letters again",
-        subcommands = TraceCommand.class,
+        subcommands = {TraceCommand.class, BodyCommand.class},
         description = "Finds and follows messages, and sends dead letters again.")
 public final class MessageCommand {
     private static final int SHOWN_CHARS = 100;
-    private static final Duration PATIENCE = Duration.ofSeconds(35);
+
     private static final String CONSUMER = "consumer";
 
     /// Options that say which messages to find.
@@ -92,8 +88,8 @@ public final class MessageCommand {
         // The oldest first: an ordered group receives them in this order.
         for (var letter : wanted.reversed()) {
             var body = Map.of(CONSUMER, group, "id", letter.message().id(), "sentAgain", sentAgain(letter));
-            try (var node = node(context)) {
-                node.post("/v1/console/send-again", body, PATIENCE);
+            try (var console = ConsoleClient.of(context)) {
+                console.post("send-again", body);
             }
         }
         context.done(Map.of("sentAgain", wanted.size()), wanted.size() + " dead letters of " + group + " sent again");
@@ -121,26 +117,9 @@ public final class MessageCommand {
         return letter.sentAgainAtMillis().map(List::size).orElse(0);
     }
 
-    /// One that answers.
-    private static HttpApi node(NodesContext context) throws Failure, InterruptedException {
-        var nodes = context.nodes();
-        for (var node : nodes.all(nodes.lab()))
-            if (Nodes.status(node.http()).isPresent()) return new HttpApi(node.http());
-        throw new Failure(ExitCode.UNREACHABLE, "no node answers", "trijet status shows why");
-    }
-
     private static MessagePage get(NodesContext context, String name, Map<String, String> query)
             throws Failure, InterruptedException {
-        try (var node = node(context)) {
-            return node.get(path(name, query), MessagePage.class, PATIENCE);
-        }
-    }
-
-    /// Of a page of the console.
-    static String path(String name, Map<String, String> query) {
-        return query.entrySet().stream()
-                .map(entry -> entry.getKey() + "=" + URLEncoder.encode(entry.getValue(), StandardCharsets.UTF_8))
-                .collect(Collectors.joining("&", "/v1/console/" + name + "?", ""));
+        return ConsoleClient.get(context, name, query, MessagePage.class);
     }
 
     private static int print(NodesContext context, MessagePage page) {

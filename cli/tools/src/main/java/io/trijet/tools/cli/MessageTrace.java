@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.api.answer.MessageDelivery;
 import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.api.answer.NodeAccount;
 import io.trijet.api.answer.NodeAccount.GroupAccount;
@@ -10,11 +11,10 @@ import io.trijet.protocol.text.TextTable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /// The way of one stored message: which nodes have it, and which consumer groups got it. `safe` tells whether it
 /// can be acknowledged and read.
-record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<Delivery> consumers) {
+record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<MessageDelivery> consumers) {
     /// The message on one node.
     record Copy(String node, String role, String state) {
         /// `account` is the node's own, and `leader` what the broker name's leader says; either may not answer.
@@ -59,29 +59,6 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<D
         }
     }
 
-    /// What became of the message in a consumer group: `before` are messages that the group reads first; 0 once
-    /// it got this one. Only if it is `known` how far the group is do the others count.
-    record Delivery(String consumer, boolean known, boolean delivered, long before, int failed, boolean deadLetter) {
-        /// `next` is the offset from which the group goes on in the message's queue; empty if nobody tells.
-        static Delivery of(String consumer, OptionalLong next, FoundMessage message) {
-            if (next.isEmpty()) return new Delivery(consumer, false, false, 0, 0, false);
-            boolean isDelivered = next.getAsLong() > message.offset();
-            long before = Math.max(0, message.offset() - next.getAsLong());
-            return new Delivery(consumer, true, isDelivered, before, 0, false);
-        }
-
-        Delivery failed(int times, boolean isDeadLetter) {
-            return new Delivery(consumer, known, delivered, before, times, isDeadLetter);
-        }
-
-        private String text() {
-            if (!known) return "not known: a broker name does not answer";
-            if (!delivered) return "not yet, " + before + " before it";
-            if (deadLetter) return "given up, a dead letter";
-            return failed == 0 ? "delivered" : "delivered, failed " + failed + " times";
-        }
-    }
-
     /// `accounts` are those of the nodes that answered, in any order.
     static Optional<GroupAccount> leader(List<NodeAccount> accounts, String group) {
         return accounts.stream()
@@ -119,7 +96,7 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<D
         for (var copy : nodes) copies.row(copy.node, copy.role, copy.state);
         text.append(copies).append('\n');
         var deliveries = new TextTable("CONSUMER GROUP", "MESSAGE");
-        for (var delivery : consumers) deliveries.row(delivery.consumer, delivery.text());
+        for (var delivery : consumers) deliveries.row(delivery.consumer(), delivery.describe());
         return text.append(consumers.isEmpty() ? "no consumer group reads this topic\n" : deliveries.toString())
                 .toString();
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.api.answer.AccessPages;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
@@ -19,12 +20,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet quota list|set|remove`.
+/// `trijet quota list|set|remove|throttled`.
 @Command(
         name = "quota",
-        header = "Limit what users, clients and topics may send and receive",
+        header = "Limit what users, clients, topics and groups may send and receive",
         description = {
-            "Looks at and changes how much users, clients and topics may send and receive.",
+            "Looks at and changes how much users, clients, topics and consumer groups may send and receive.",
             "Rates count for each broker name, connections for each node."
         })
 public final class QuotaCommand {
@@ -39,12 +40,18 @@ public final class QuotaCommand {
         @Option(names = "--topic", paramLabel = "TOPIC", description = "a topic, or '*'")
         private @Nullable String topic;
 
+        @Option(names = "--group", paramLabel = "GROUP", description = "a consumer group, or '*'")
+        private @Nullable String group;
+
+        private SettingScope given() {
+            if (user != null) return new SettingScope(Kind.USER, user);
+            if (client != null) return new SettingScope(Kind.CLIENT, client);
+            if (group != null) return new SettingScope(Kind.GROUP, group);
+            return new SettingScope(Kind.TOPIC, topic == null ? "" : topic);
+        }
+
         SettingScope scope() throws Failure {
-            var scope = user != null
-                    ? new SettingScope(Kind.USER, user)
-                    : client != null
-                            ? new SettingScope(Kind.CLIENT, client)
-                            : new SettingScope(Kind.TOPIC, topic == null ? "" : topic);
+            var scope = given();
             return SettingScope.parse(scope.toString())
                     .orElseThrow(() -> new Failure(
                             ExitCode.USAGE, "'" + scope.name() + "' is no name", "trijet quota set --user NAME …"));
@@ -102,7 +109,7 @@ public final class QuotaCommand {
         }
     }
 
-    /// The quotas of one user, client or topic, as they are shown.
+    /// The quotas of one user, client, topic or group, as they are shown.
     record Row(String who, Map<String, String> quotas) {}
 
     @Command(description = "All quotas.")
@@ -138,10 +145,21 @@ public final class QuotaCommand {
         return context.done(new Row(scope.toString(), settings), scope + ": " + String.join(", ", shown));
     }
 
-    @Command(description = "Removes all quotas of a user, client or topic. Those of '*' count then.")
+    @Command(description = "Removes all quotas of a user, client, topic or group. Those of '*' count then.")
     int remove(@Mixin BrokerContext context, @ArgGroup(multiplicity = "1") Who who) throws Failure {
         var keys = Arrays.stream(QuotaKind.values()).map(QuotaKind::key).toList();
         context.settings().change(who.scope(), new SettingsChange(new TreeMap<>(), keys));
         return context.done(Map.of("who", who.scope().toString()), who.scope() + " has no quota of its own");
+    }
+
+    @Command(description = "Who was above a quota within the last minute, and which consumer groups waited for that.")
+    int throttled(@Mixin NodesContext context) throws Failure, InterruptedException {
+        var list = ConsoleClient.get(context, "quotas", Map.of(), AccessPages.QuotaList.class);
+        if (!list.missing().isEmpty())
+            context.output.tell("warning: no answer from " + String.join(", ", list.missing()));
+        return context.list(
+                list.throttled(),
+                List.of("WHO", "QUOTA", "LIMIT", "CONSUMER GROUPS"),
+                (table, row) -> table.row(row.who(), row.quota(), row.limit(), String.join(", ", row.consumers())));
     }
 }

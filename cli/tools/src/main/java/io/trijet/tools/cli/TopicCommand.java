@@ -24,8 +24,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet topic list|create|delete|status`.
-@Command(name = "topic", header = "List and change topics", description = "Looks at and changes topics.")
+/// `trijet topic list|describe|create|delete|status`.
+@Command(
+        name = "topic",
+        header = "List and change topics",
+        subcommands = DescribeTopicCommand.class,
+        description = "Looks at and changes topics.")
 public final class TopicCommand {
     private static final String TOPIC = "TOPIC";
     private static final String QUEUES =

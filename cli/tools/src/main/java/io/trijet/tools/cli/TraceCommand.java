@@ -1,25 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
-import io.trijet.api.answer.ConsolePages.ConsumedQueue;
 import io.trijet.api.answer.ConsolePages.ConsumerPage;
 import io.trijet.api.answer.ConsolePages.TopicPage;
+import io.trijet.api.answer.MessageDelivery;
 import io.trijet.api.answer.MessagePage;
 import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.api.answer.MessagePage.ListedMessage;
 import io.trijet.api.answer.NodeAccount;
-import io.trijet.protocol.name.Names;
 import io.trijet.tools.cli.MessageTrace.Copy;
-import io.trijet.tools.cli.MessageTrace.Delivery;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
@@ -38,7 +34,6 @@ import picocli.CommandLine.Parameters;
             "which consumer groups got it. Exit code 1: it is not there. A producer that sent it twice has two."
         })
 final class TraceCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(35);
 
     @Mixin
     private final NodesContext context = new NodesContext();
@@ -81,7 +76,7 @@ final class TraceCommand implements Callable<Integer> {
         var url = answers.orElseThrow(
                 () -> new Failure(ExitCode.UNREACHABLE, "no node answers", "trijet status shows why"));
         var traces = new ArrayList<MessageTrace>();
-        try (var node = new HttpApi(url)) {
+        try (var node = new ConsoleClient(new HttpApi(url))) {
             var text = which.id.or(() -> which.key).orElse("");
             for (var message : find(node, topic, text))
                 if (which.isMeant(message)) traces.add(trace(node, accounts, message));
@@ -96,46 +91,21 @@ final class TraceCommand implements Callable<Integer> {
                 : traces.stream().map(MessageTrace::toText).collect(Collectors.joining("\n"));
     }
 
-    private static MessageTrace trace(HttpApi node, Map<String, Optional<NodeAccount>> accounts, FoundMessage message)
+    private static MessageTrace trace(
+            ConsoleClient node, Map<String, Optional<NodeAccount>> accounts, FoundMessage message)
             throws Failure, InterruptedException {
         var known = accounts.values().stream().flatMap(Optional::stream).toList();
         var leader = MessageTrace.leader(known, message.group());
         var copies = new ArrayList<Copy>();
         accounts.forEach((name, account) ->
                 copies.add(Copy.of(name, account.flatMap(each -> each.group(message.group())), leader, message)));
-        var deliveries = new ArrayList<Delivery>();
-        var topic = get(node, "topic", Map.of("name", message.topic()), TopicPage.class);
-        for (var consumer : topic.consumers()) deliveries.add(delivery(node, consumer.consumer(), message));
+        var deliveries = new ArrayList<MessageDelivery>();
+        var topic = node.get("topic", Map.of("name", message.topic()), TopicPage.class);
+        for (var consumer : topic.consumers()) {
+            var page = node.get("consumer", Map.of("name", consumer.consumer()), ConsumerPage.class);
+            deliveries.add(MessageDelivery.trace(page, message, (name, text) -> find(node, name, text)));
+        }
         return new MessageTrace(message, MessageTrace.isSafe(known, message), copies, deliveries);
-    }
-
-    private static Delivery delivery(HttpApi node, String consumer, FoundMessage message)
-            throws Failure, InterruptedException {
-        var page = get(node, "consumer", Map.of("name", consumer), ConsumerPage.class);
-        var next = page.queues().isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(next(page.queues().get(), message));
-        var delivery = Delivery.of(consumer, next, message);
-        var key = message.uniqueKey();
-        if (!delivery.delivered() || key.isEmpty()) return delivery;
-        int failed = find(node, Names.retryTopic(consumer), key.get()).stream()
-                .filter(retry -> isId(retry, key.get()))
-                .mapToInt(FoundMessage::tries)
-                .max()
-                .orElse(0);
-        boolean isDead = find(node, Names.deadLetterTopic(consumer), key.get()).stream()
-                .anyMatch(letter -> isId(letter, key.get()));
-        return delivery.failed(failed, isDead);
-    }
-
-    private static long next(List<ConsumedQueue> queues, FoundMessage message) {
-        return queues.stream()
-                .filter(queue -> queue.topic().equals(message.topic())
-                        && queue.group().equals(message.group())
-                        && queue.queue() == message.queue())
-                .mapToLong(ConsumedQueue::next)
-                .findFirst()
-                .orElse(0);
     }
 
     private static boolean isId(FoundMessage message, String text) {
@@ -143,15 +113,10 @@ final class TraceCommand implements Callable<Integer> {
     }
 
     /// Those with this id or key.
-    private static List<FoundMessage> find(HttpApi node, String topic, String text)
+    private static List<FoundMessage> find(ConsoleClient node, String topic, String text)
             throws Failure, InterruptedException {
-        return get(node, "messages", Map.of("topic", topic, "id", text), MessagePage.class).messages().stream()
+        return node.get("messages", Map.of("topic", topic, "id", text), MessagePage.class).messages().stream()
                 .map(ListedMessage::message)
                 .toList();
-    }
-
-    private static <T> T get(HttpApi node, String name, Map<String, String> query, Class<T> type)
-            throws Failure, InterruptedException {
-        return node.get(MessageCommand.path(name, query), type, PATIENCE);
     }
 }

@@ -9,10 +9,12 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.body.BrokerAddresses;
 import io.trijet.protocol.body.ClusterInfo;
 import io.trijet.protocol.body.ConsumeStats;
+import io.trijet.protocol.body.ConsumerConnections;
 import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.JsonBody;
+import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.RequestModeSetting;
@@ -301,6 +303,18 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
             if (e.code() == ExitCode.UNREACHABLE || e.code() == ExitCode.TRY_AGAIN) throw e;
             return List.of();
         }
+    }
+
+    /// Whether its connected consumers broadcast.
+    public boolean broadcasts(String group) throws Failure {
+        return !members(group).isEmpty()
+                && ask(
+                                        List.copyOf(leaders().values()),
+                                        RequestCode.GET_CONSUMER_CONNECTION_LIST,
+                                        Fields.of("consumerGroup", group),
+                                        ConsumerConnections::fromJson)
+                                .model()
+                        == MessageModel.BROADCASTING;
     }
 
     /// From now on the group goes on at this offset.

@@ -3,13 +3,13 @@ package io.trijet.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.api.answer.MessageDelivery;
 import io.trijet.api.answer.MessagePage.FoundMessage;
 import io.trijet.api.answer.NodeAccount;
 import io.trijet.environment.Address;
 import io.trijet.protocol.message.MessageId;
 import io.trijet.protocol.message.WireHost;
 import io.trijet.tools.cli.MessageTrace.Copy;
-import io.trijet.tools.cli.MessageTrace.Delivery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,10 +109,12 @@ final class MessageTraceTest {
                 true,
                 List.of(new Copy("n0", "leader", "on its disk")),
                 List.of(
-                        Delivery.of("billing", OptionalLong.of(119), MESSAGE).failed(2, false),
-                        Delivery.of("reports", OptionalLong.of(106), MESSAGE),
-                        Delivery.of("stock", OptionalLong.of(200), MESSAGE).failed(16, true),
-                        Delivery.of("taxes", OptionalLong.empty(), MESSAGE)));
+                        MessageDelivery.of("billing", OptionalLong.of(119), MESSAGE)
+                                .failed(2, false),
+                        MessageDelivery.of("reports", OptionalLong.of(106), MESSAGE),
+                        MessageDelivery.of("stock", OptionalLong.of(200), MESSAGE)
+                                .failed(16, true),
+                        MessageDelivery.of("taxes", OptionalLong.empty(), MESSAGE)));
         assertThat(trace.toText()).isEqualTo("""
                 message KEY, keys order-1204
                 sent    1970-01-01T00:00:01Z from 10.0.0.7:4321

@@ -10,6 +10,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ClientConnection;
 import io.trijet.protocol.body.ConsumerConnections;
+import io.trijet.protocol.body.GroupMembers;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.ProducerConnections;
 import io.trijet.protocol.body.ProducerTable;
@@ -21,6 +22,7 @@ import io.trijet.shard.request.RequestHandlers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /// Answers queries for the members of consumer groups and for producers, on whichever node they registered.
@@ -45,6 +47,9 @@ public final class ClientQueries implements Feature {
                 ConsumerRequest.ConsumerIds.class,
                 (request, exchange) -> peers.whenKnown(exchange, () -> ids(request, exchange)));
         handlers.on(AdminRequest.ConsumerConnectionsOf.class, this::consumers);
+        handlers.on(
+                AdminRequest.MembersOfGroup.class,
+                (request, exchange) -> peers.whenKnown(exchange, () -> members(request.group(), exchange)));
         handlers.on(AdminRequest.ProducerConnectionsOf.class, this::producers);
         handlers.on(AdminRequest.AllProducers.class, (request, exchange) -> allProducers(exchange));
     }
@@ -73,6 +78,15 @@ public final class ClientQueries implements Feature {
                 membership.from(),
                 List.copyOf(known.subscriptions(request.group()).values()));
         exchange.answer(Response.ok(body.encode()));
+    }
+
+    private void members(String group, Exchange exchange) {
+        var members = known.connectionsOf(group).stream()
+                .map(client -> new GroupMembers.Member(
+                        connectionOf(client),
+                        Objects.requireNonNull(client.memberships().get(group))))
+                .toList();
+        exchange.answer(Response.ok(new GroupMembers(members).encode()));
     }
 
     private void producers(AdminRequest.ProducerConnectionsOf request, Exchange exchange) {

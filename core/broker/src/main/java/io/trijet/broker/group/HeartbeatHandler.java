@@ -15,6 +15,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.ConsumerRegistration;
 import io.trijet.protocol.body.Heartbeat;
 import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.name.ClientVersion;
 import io.trijet.shard.BrokerMetric;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.client.Client;
@@ -105,7 +106,10 @@ public final class HeartbeatHandler implements Feature {
                 heartbeat,
                 exchange.connection().remote(),
                 exchange.request().format().language(),
-                exchange.request().format().version());
+                exchange.request()
+                        .principal()
+                        .map(sender -> ClientVersion.number(sender.release()))
+                        .orElse(exchange.request().format().version()));
         var badName = NameRules.clientIdFault(client.id()).or(() -> firstBadName(client));
         if (badName.isPresent()) {
             exchange.refuse(ResponseCode.INVALID_PARAMETER, badName.get());

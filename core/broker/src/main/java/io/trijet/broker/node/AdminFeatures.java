@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.node;
 
+import io.trijet.broker.admin.ActivityHandler;
 import io.trijet.broker.admin.AdminQueries;
 import io.trijet.broker.admin.BrokerSettings;
 import io.trijet.broker.admin.ConsumeQueueQueries;
@@ -45,9 +46,26 @@ final class AdminFeatures {
                 new FixedSettings(),
                 new StatisticsHandler(statistics, context.config().cluster(), storage.arrivals()),
                 new DayTrafficHandler(statistics, context.lane()),
+                activity(services),
                 new QueuePageHandler(
                         context, new QueuePage.Source(storage.queues(), storage.times(), storage.finder())),
                 leaderTransfer(services));
+    }
+
+    private static ActivityHandler activity(ShardServices services) {
+        var node = services.node();
+        return new ActivityHandler(
+                services.context(),
+                new ActivityHandler.Replica(
+                        services.traffic(),
+                        services.writing().appender(),
+                        services.state().machine(),
+                        services.state().topics()),
+                new ActivityHandler.Shared(
+                        node.events(),
+                        node.backlogs(),
+                        node.requests().quotas().excesses(),
+                        node.clients().memberships()));
     }
 
     static LeaderTransfer leaderTransfer(ShardServices services) {

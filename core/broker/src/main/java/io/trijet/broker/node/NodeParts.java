@@ -11,6 +11,8 @@ import io.trijet.replication.clock.NodeClock;
 import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.site.NodeSite;
 import io.trijet.shard.access.AccessControl;
+import io.trijet.shard.activity.Backlogs;
+import io.trijet.shard.activity.EventLog;
 import io.trijet.shard.client.SharedMemberships;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
@@ -40,7 +42,9 @@ public record NodeParts(
         NodeRoutes routes,
         NodeClients clients,
         ClusterState cluster,
-        SummedGauges gauges) {
+        SummedGauges gauges,
+        EventLog events,
+        Backlogs backlogs) {
     public static NodeParts of(NodeConfig config, NodeClock clock, FailureDetector detector) throws IOException {
         var environment = clock.environment();
         var leads = new ShardLeaders(environment.clock().nanos());
@@ -91,6 +95,8 @@ public record NodeParts(
                         new KnownNodes(config, environment),
                         new DiskReports(config, environment.clock()),
                         new ClusterRetention(config, environment.clock(), catalog)),
-                new SummedGauges(environment.meter()));
+                new SummedGauges(environment.meter()),
+                new EventLog(environment.clock()),
+                new Backlogs());
     }
 }

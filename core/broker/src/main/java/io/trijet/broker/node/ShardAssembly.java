@@ -37,6 +37,7 @@ import io.trijet.shard.message.SendCapacity;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.retention.ComparedSetting;
 import io.trijet.shard.state.Catalog;
+import io.trijet.shard.state.ChangeEvents;
 import io.trijet.shard.state.StateMachine;
 import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.state.StateSnapshot;
@@ -240,7 +241,8 @@ final class ShardAssembly {
                 : node.cluster().catalog()::shown;
         return new ShardState(
                 machine,
-                new StateProposals(machine, writing.appender(), writing.pending(), leadership),
+                new StateProposals(
+                        machine, writing.appender(), writing.pending(), leadership, new ChangeEvents(node.events())),
                 () -> whole.get().of(context.name()),
                 BrokerTopics.of(config, context.name(), whole));
     }

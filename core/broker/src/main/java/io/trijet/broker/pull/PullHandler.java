@@ -28,6 +28,7 @@ import io.trijet.shard.index.MessageArrivals;
 import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.statistics.QueueReaders;
 import io.trijet.shard.statistics.TrafficCounters;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.storage.Log;
@@ -91,6 +92,7 @@ public final class PullHandler implements Feature {
     private final BrokerTopics topics;
     private final PullableQueues queues;
     private final PullAnswers answers;
+    private final QueueReaders readers;
     private final Clock clock;
     private final Meter meter;
     private final SummedGauges gauges;
@@ -124,6 +126,7 @@ public final class PullHandler implements Feature {
         shardNumber = context.number();
         lane = context.lane();
         replication = messages.replication;
+        readers = messages.traffic.readers();
         queues = new PullableQueues(messages.queues, messages.writer, replication, this::wake);
         answers = new PullAnswers(
                 context, messages.log, messages.traffic, new ReplicaAdvice(context, replication), queues, stale);
@@ -173,6 +176,10 @@ public final class PullHandler implements Feature {
                         access.table(),
                         deadline(pull, exchange),
                         queues.isLeading());
+                readers.pulled(
+                        pull.group(),
+                        pulling.queue,
+                        new QueueReaders.Reader(exchange.connection().remote(), clock.nanos()));
                 commit(pulling);
                 serve(pulling, true);
             }

@@ -31,6 +31,7 @@ import io.trijet.shard.message.MessageWriter;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.statistics.TrafficCounters;
+import io.trijet.shard.statistics.TrafficStatistics;
 import io.trijet.shard.timer.Timers;
 import io.trijet.shard.topic.BrokerTopics;
 import io.trijet.shard.transaction.PendingTransactions;
@@ -273,7 +274,12 @@ public final class SendHandler implements Feature {
         }
         traffic.in(drafts.getFirst().topic(), drafts.size(), bytes);
         var user = arrival.exchange.request().user();
-        traffic.sentBy(user == null ? arrival.send.producerGroup() : user, drafts.size(), bytes);
+        var sender = user == null ? arrival.send.producerGroup() : user;
+        traffic.sentBy(
+                new TrafficStatistics.Producer(
+                        topic, sender, arrival.exchange.request().remote().host()),
+                drafts.size(),
+                bytes);
         meter.add(BrokerMetric.MESSAGES_IN, drafts.size());
         meter.add(BrokerMetric.MESSAGE_BYTES_IN, bytes);
     }

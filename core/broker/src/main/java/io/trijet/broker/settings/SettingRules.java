@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 
 /// Decides which changes of settings are made. Throws `IllegalArgumentException` with the reason for all others.
 ///
-/// Settings of the cluster and its nodes are those of the configuration file, and are judged as there. Users, clients
-/// and topics have quotas.
+/// Settings of the cluster and its nodes are those of the configuration file, and are judged as there. Users, clients,
+/// topics and consumer groups have quotas.
 final class SettingRules {
     private static final int MAX_KEY_CHARS = 128;
     private static final int MAX_VALUE_CHARS = 4096;
@@ -68,7 +68,7 @@ final class SettingRules {
         given.forEach(SettingRules::checkForm);
         return switch (scope.kind()) {
             case CLUSTER, NODE -> config.live().reader().checked(given);
-            case USER, CLIENT, TOPIC -> quotas(scope, given);
+            case USER, CLIENT, TOPIC, GROUP -> quotas(scope, given);
         };
     }
 
@@ -80,6 +80,9 @@ final class SettingRules {
                             + Arrays.stream(QuotaKind.values())
                                     .map(QuotaKind::key)
                                     .collect(Collectors.joining(", "))));
+            kind.faultFor(scope).ifPresent(why -> {
+                throw new IllegalArgumentException(why);
+            });
             quotas.put(key, kind.text(kind.parse(value)));
         });
         return quotas;
@@ -94,7 +97,7 @@ final class SettingRules {
                                 ? config.live().reader().key(key)
                                 : key)
                         .toList();
-            case USER, CLIENT, TOPIC -> given.removed();
+            case USER, CLIENT, TOPIC, GROUP -> given.removed();
         };
     }
 

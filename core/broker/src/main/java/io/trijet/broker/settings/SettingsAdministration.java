@@ -77,7 +77,7 @@ public final class SettingsAdministration implements Feature {
         var before = table();
         try {
             var change = rules.checked(before, scope, given);
-            checkLevel(change.set().keySet());
+            checkLevel(scope, change.set().keySet());
             boolean isNews = !SettingRules.after(before, scope, change).equals(before.of(scope));
             if (isNews) log(scope, change, exchange);
             else exchange.answer(Response.ok());
@@ -89,19 +89,29 @@ public final class SettingsAdministration implements Feature {
     private void check(CheckSettings request, Exchange exchange) {
         if (isTooEarly(exchange)) return;
         try {
-            exchange.answer(Response.ok(rules.checked(table(), request.wanted()).encode()));
+            var checked = rules.checked(table(), request.wanted());
+            checked.scopes()
+                    .forEach((scope, values) ->
+                            checkLevel(SettingScope.parse(scope).orElseThrow(), values.keySet()));
+            exchange.answer(Response.ok(checked.encode()));
         } catch (IllegalArgumentException e) {
             exchange.refuse(ResponseCode.INVALID_PARAMETER, String.valueOf(e.getMessage()));
         }
     }
 
-    /// A node of an earlier version would use none of the settings if one of them had a key that it does not know.
-    private void checkLevel(Set<String> keys) {
-        if (Collections.disjoint(keys, SiteSettings.LIVE_KEYS)) return;
-        level.refusal(FeatureLevel.SITES, "the settings " + SiteSettings.LIVE_KEYS)
-                .ifPresent(why -> {
-                    throw new IllegalArgumentException(why);
-                });
+    /// A node of an earlier version would use none of the settings if one of them had a key that it does not know, and
+    /// would not enforce the quota of a group.
+    private void checkLevel(SettingScope scope, Set<String> keys) {
+        if (!Collections.disjoint(keys, SiteSettings.LIVE_KEYS))
+            require(FeatureLevel.SITES, "the settings " + SiteSettings.LIVE_KEYS);
+        if (scope.kind() == SettingScope.Kind.GROUP && !keys.isEmpty())
+            require(FeatureLevel.GROUP_QUOTAS, "quotas of consumer groups");
+    }
+
+    private void require(int needed, String what) {
+        level.refusal(needed, what).ifPresent(why -> {
+            throw new IllegalArgumentException(why);
+        });
     }
 
     private boolean isTooEarly(Exchange exchange) {

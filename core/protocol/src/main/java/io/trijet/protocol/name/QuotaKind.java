@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What a quota of a user, client or topic limits.
+/// What a quota of a user, client, topic or consumer group limits.
 ///
 /// A quota is a replicated setting: `quota-in` = `1000/s`. `parse` reads what `text` writes.
 public enum QuotaKind {
@@ -63,6 +63,14 @@ public enum QuotaKind {
     /// Whether it limits so much a second, not so many at a time.
     public boolean isRate() {
         return unit != Unit.COUNT;
+    }
+
+    /// Why the scope cannot have this quota; empty if it can.
+    public Optional<String> faultFor(SettingScope scope) {
+        boolean isOfProducers = this == MESSAGES_IN || this == BYTES_IN;
+        return isOfProducers && scope.kind() == SettingScope.Kind.GROUP
+                ? Optional.of("a consumer group sends nothing: limit it with out, out-bytes or connections")
+                : Optional.empty();
     }
 
     public static Optional<QuotaKind> ofKey(String key) {

@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What a replicated setting applies to (Kafka: config resource): the cluster, one node, or one user, client or
-/// topic.
+/// What a replicated setting applies to (Kafka: config resource): the cluster, one node, or one user, client, topic or
+/// consumer group.
 ///
-/// Written `cluster`, `node:n0`, `user:ann`, `client:10.0.0.1@1`, `topic:orders`. `user:*`, `client:*` and
-/// `topic:*` hold for those that have no value of their own. `name` is empty for the cluster only.
+/// Written `cluster`, `node:n0`, `user:ann`, `client:10.0.0.1@1`, `topic:orders`, `group:billing`. The name `*` holds
+/// for those that have no value of their own. `name` is empty for the cluster only.
 public record SettingScope(Kind kind, String name) {
     /// Kinds in the order in which they are shown.
     public enum Kind {
@@ -18,7 +18,12 @@ public record SettingScope(Kind kind, String name) {
         NODE,
         USER,
         CLIENT,
-        TOPIC;
+        TOPIC,
+        GROUP;
+
+        public boolean hasQuotas() {
+            return this != CLUSTER && this != NODE;
+        }
 
         private String text() {
             return name().toLowerCase(Locale.ROOT);

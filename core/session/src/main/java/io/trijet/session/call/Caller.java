@@ -22,7 +22,13 @@ public record Caller(Principal principal, ClientConnection connection) {
                 ? Optional.<SignedText>empty()
                 : Authorization.read(authorization, headers.apply("x-mq-date-time"));
         return new Caller(
-                new Principal(headers.apply("x-mq-client-id"), language, proof, connection.closings()), connection);
+                new Principal(
+                        headers.apply("x-mq-client-id"),
+                        language,
+                        headers.apply("x-mq-client-version"),
+                        proof,
+                        connection.closings()),
+                connection);
     }
 
     private static Language language(String name) {

@@ -18,6 +18,7 @@ import io.trijet.protocol.SignedText;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.protocol.access.RequiredAccess;
 import io.trijet.protocol.access.RequiredAccess.ToResource;
 import io.trijet.protocol.access.Resource;
@@ -270,33 +271,42 @@ public final class AccessControl {
                 && fault(user, on(RequestFrames.write(request))).isEmpty();
     }
 
-    /// Why a user who gives the secret itself, as over HTTP, may not do this to the cluster.
-    public Optional<String> refusal(Credentials given, Action action, String what, String host) {
-        var why = refusal(given, action, host);
+    /// Why a user who gives the secret itself, as over HTTP, may not do this.
+    public Optional<String> refusal(Credentials given, OperatorAccess needed, String what, String host) {
+        var why = refusal(given, needed, host);
         if (why.isPresent()) log.denied(given.user(), what, host, why.get());
-        else if (settings.isAudited() && action != Action.GET) log.admitted(given.user(), what, host);
+        else if (settings.isAudited() && needed.onCluster() != Action.GET) log.admitted(given.user(), what, host);
         return why;
     }
 
-    private Optional<String> refusal(Credentials given, Action action, String host) {
+    private Optional<String> refusal(Credentials given, OperatorAccess needed, String host) {
         if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
         var user = table().user(given.user());
         boolean isKnown = user != null && user.isEnabled() && signatures.isSecretOf(user, given.secret());
         if (user == null || !isKnown) return Optional.of("there is no such user, or its secret is another one");
-        return user.isSuper() ? Optional.empty() : refusal(table(), user, RequiredAccess.to(cluster, action), host);
+        return user.isSuper()
+                ? Optional.empty()
+                : refusal("User:" + user.name(), table().effectiveAcl(user.name()), needed, host);
     }
 
-    /// Why a person with these roles, for whom a provider vouches, may not do this to the cluster. The name is only
+    private Optional<String> refusal(String who, Acl acl, OperatorAccess needed, String host) {
+        var why = refusal(who, acl, new ToResource(cluster, EnumSet.of(needed.onCluster())), host);
+        if (why.isEmpty() || needed.instead().isEmpty()) return why;
+        return needed.instead().get().stream()
+                .flatMap(one -> refusal(who, acl, one, host).stream())
+                .findFirst();
+    }
+
+    /// Why a person with these roles, for whom a provider vouches, may not do this. The name is only
     /// for the log: no user of the cluster has one with a colon.
-    public Optional<String> refusal(String person, Collection<String> roles, Action action, String what, String host) {
+    public Optional<String> refusal(
+            String person, Collection<String> roles, OperatorAccess needed, String what, String host) {
         var name = "person:" + person;
         var ofRoles =
                 roles.stream().map(role -> table().acl(RoleName.asUser(role))).toList();
-        var why = knowsUsers()
-                ? refusal(name, Acl.none(name).and(ofRoles), new ToResource(cluster, EnumSet.of(action)), host)
-                : Optional.of(UNKNOWN_USERS);
+        var why = knowsUsers() ? refusal(name, Acl.none(name).and(ofRoles), needed, host) : Optional.of(UNKNOWN_USERS);
         if (why.isPresent()) log.denied(name, what, host, why.get());
-        else if (settings.isAudited() && action != Action.GET) log.admitted(name, what, host);
+        else if (settings.isAudited() && needed.onCluster() != Action.GET) log.admitted(name, what, host);
         return why;
     }
 

@@ -3,6 +3,8 @@ package io.trijet.shard.append;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// Statistics of the time from append to commit: the longest one, and a distribution over one minute
 /// (RocketMQ: `StoreStatsService`). Owned by the shard's lane.
@@ -11,8 +13,13 @@ public final class AppendLatency {
     /// Upper bounds of the classes in milliseconds; longer times are counted in a last class.
     private static final long[] BELOW_MILLIS = {1, 10, 50, 100, 200, 500, 1000, 2000, 3000, 4000, 5000, 10_000};
 
+    /// Classes for each power of two.
+    private static final int STEPS = 4;
+
     private long[] thisMinute = new long[BELOW_MILLIS.length + 1];
     private long[] lastMinute = thisMinute.clone();
+    /// Since the start, by `fineClass`.
+    private final long[] fine = new long[Long.SIZE * STEPS];
     private long minuteBegan;
     private long longestMillis;
 
@@ -22,10 +29,25 @@ public final class AppendLatency {
 
     void add(long nanos, long nowNanos) {
         turn(nowNanos);
+        fine[fineClass(Math.max(STEPS, nanos / 1_000))]++;
         long millis = nanos / 1_000_000;
         longestMillis = Math.max(longestMillis, millis);
         int found = Arrays.binarySearch(BELOW_MILLIS, millis);
         thisMinute[found >= 0 ? found + 1 : -found - 1]++;
+    }
+
+    private static int fineClass(long micros) {
+        int shift = Long.SIZE - Long.numberOfLeadingZeros(micros / (2 * STEPS));
+        return shift * STEPS + (int) (micros >> shift) - STEPS;
+    }
+
+    /// All since the start, by the upper bounds of their classes in microseconds. A bound is at most a quarter too
+    /// high.
+    public SortedMap<Long, Long> counts() {
+        var counts = new TreeMap<Long, Long>();
+        for (int i = 0; i < fine.length; i++)
+            if (fine[i] > 0) counts.put((STEPS + i % STEPS + 1L) << (i / STEPS), fine[i]);
+        return counts;
     }
 
     private void turn(long nowNanos) {

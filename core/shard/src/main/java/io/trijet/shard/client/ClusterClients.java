@@ -7,10 +7,12 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// All clients registered in the cluster: here, and on other nodes as far as they reported them. A client that
@@ -39,6 +41,12 @@ public final class ClusterClients {
         for (var connection : registry.consumersOf(group)) add(byId, registry.client(connection));
         for (var client : far.consumersOf(group)) add(byId, client);
         return byId.values();
+    }
+
+    /// The same once for each of their connections.
+    public List<Client> connectionsOf(String group) {
+        var here = registry.consumersOf(group).stream().map(registry::client).filter(Objects::nonNull);
+        return Stream.concat(here, far.consumersOf(group).stream()).toList();
     }
 
     /// The members of a producer group.

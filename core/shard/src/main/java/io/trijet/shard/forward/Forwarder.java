@@ -143,6 +143,8 @@ public final class Forwarder {
         if (request.isOneWay()) room.give(handed.bytes);
         else await(id, handed, deadlineNanos);
         network.send(handed.leader, CHANNEL, head.head(), bytes);
+        // A console's question to a member is no client's traffic.
+        if (!handed.isForLeader) return;
         busyNanos = clock.nanos();
         meter.add(BrokerMetric.REQUESTS_FORWARDED, 1);
     }
@@ -212,7 +214,7 @@ public final class Forwarder {
 
     /// The request may or may not have been executed.
     private void unknown(Handed one, String why) {
-        meter.add(BrokerMetric.FORWARDED_UNKNOWN, 1);
+        if (one.isForLeader) meter.add(BrokerMetric.FORWARDED_UNKNOWN, 1);
         boolean hasTime = clock.nanos() - one.request.arrivedNanos() < budgetNanos;
         if (electsLeaders && one.isForLeader && one.request.isRepeatable() && hasTime)
             shards.get(one.shard).unsent(one.request, one.leader);

@@ -2,11 +2,14 @@
 package io.trijet.shard.quota;
 
 import io.trijet.environment.Meter;
+import io.trijet.protocol.body.NodeActivity;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.shard.BrokerMetric;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,9 @@ public final class Excesses {
     static final long QUIET_NANOS = 3600 * RateLimit.SECOND;
 
     private static final long LOG_INTERVAL_NANOS = 60 * RateLimit.SECOND;
+    private static final long RECENT_NANOS = 60 * RateLimit.SECOND;
+    /// Consumer groups that are named for one quota.
+    private static final int MOST_GROUPS = 20;
     private static final Logger LOG = LoggerFactory.getLogger(Excesses.class);
 
     /// How many requests were slowed down and refused because somebody was above a quota.
@@ -34,6 +40,9 @@ public final class Excesses {
         private final AtomicLong refused = new AtomicLong();
         private final AtomicLong nextLineNanos;
         private volatile long lastNanos;
+        private volatile long limit;
+        /// When each consumer group last waited for it.
+        private final Map<String, Long> groups = new ConcurrentHashMap<>();
 
         private Tally(long nowNanos) {
             nextLineNanos = new AtomicLong(nowNanos);
@@ -76,7 +85,33 @@ public final class Excesses {
             known = tallies.computeIfAbsent(key, _ -> new Tally(nowNanos));
         }
         known.lastNanos = nowNanos;
+        known.limit = excess.limit();
+        var group = excess.group();
+        if (group != null) remember(group, known.groups, nowNanos);
         return known;
+    }
+
+    private static void remember(String group, Map<String, Long> groups, long nowNanos) {
+        if (groups.size() >= MOST_GROUPS) groups.values().removeIf(nanos -> nowNanos - nanos >= RECENT_NANOS);
+        boolean hasRoom = groups.size() < MOST_GROUPS && group.length() <= SettingScope.MAX_NAME_CHARS;
+        if (hasRoom || groups.containsKey(group)) groups.put(group, nowNanos);
+    }
+
+    /// Those that were above a quota within the last minute.
+    public List<NodeActivity.Throttled> recent(long nowNanos) {
+        var recent = new ArrayList<NodeActivity.Throttled>();
+        tallies.forEach((key, tally) -> {
+            if (nowNanos - tally.lastNanos >= RECENT_NANOS) return;
+            var groups = tally.groups.entrySet().stream()
+                    .filter(group -> nowNanos - group.getValue() < RECENT_NANOS)
+                    .map(Map.Entry::getKey)
+                    .sorted()
+                    .toList();
+            recent.add(new NodeActivity.Throttled(
+                    key.who.toString(), key.kind.option(), key.kind.text(tally.limit), groups));
+        });
+        recent.sort(Comparator.comparing(NodeActivity.Throttled::who).thenComparing(NodeActivity.Throttled::quota));
+        return recent;
     }
 
     private void forgetQuiet(long nowNanos) {

@@ -5,13 +5,19 @@ import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// For whom a request counts: its user, client and topic, as far as they have quotas.
-record Payers(List<Payer> all) {
+/// For whom a request counts: its user, client, topic and consumer group, as far as they have quotas. `group` is that
+/// of a pull or pop, whether it has a quota or not.
+record Payers(List<Payer> all, @Nullable String group) {
     record Payer(SettingScope who, QuotaTable.Limits limits, Usage usage) {}
 
-    /// Somebody is above this quota, and keeps it again after this time if nothing more comes.
-    record Excess(Payer payer, QuotaKind kind, long waitNanos) {
+    /// Somebody is above this quota, and keeps it again after this time if nothing more comes. `group` waits for it.
+    record Excess(
+            Payer payer,
+            QuotaKind kind,
+            long waitNanos,
+            @Nullable String group) {
         SettingScope who() {
             return payer.who;
         }
@@ -37,7 +43,7 @@ record Payers(List<Payer> all) {
                 long limit = payer.limits.of(rate);
                 if (limit == QuotaKind.UNLIMITED) continue;
                 long wait = payer.usage.of(rate).waitNanos(limit, nowNanos);
-                if (wait > (worst == null ? 0 : worst.waitNanos)) worst = new Excess(payer, rate, wait);
+                if (wait > (worst == null ? 0 : worst.waitNanos)) worst = new Excess(payer, rate, wait, group);
             }
         }
         return Optional.ofNullable(worst);

@@ -5,17 +5,20 @@ import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
 import io.trijet.shard.state.SettingsTable;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The quotas of all users, clients and topics. Immutable.
+/// The quotas of all users, clients, topics and consumer groups. Immutable.
 ///
 /// Who has no quota of a kind has that of `*`, each for itself.
 record QuotaTable(Map<SettingScope, Limits> limits) {
-    private static final Set<Kind> KINDS = Set.of(Kind.USER, Kind.CLIENT, Kind.TOPIC);
+    private static final Set<Kind> KINDS =
+            Arrays.stream(Kind.values()).filter(Kind::hasQuotas).collect(Collectors.toUnmodifiableSet());
     static final QuotaTable EMPTY = new QuotaTable(Map.of());
 
     /// The quotas of one user, client or topic.

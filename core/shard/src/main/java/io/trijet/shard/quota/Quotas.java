@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps users, clients and topics to their quotas (Kafka: `ClientQuotaManager`). Any thread.
+/// Keeps users, clients, topics and consumer groups to their quotas (Kafka: `ClientQuotaManager`). Any thread.
 ///
 /// Asked once for each request of a client, at the node that it enters. Rates count for each broker name apart, so
 /// that they do not depend on which nodes lead. Who is above a quota is slowed down, and refused once that would take
@@ -46,8 +46,9 @@ public final class Quotas {
     /// What the table was made of. Owned by the lane.
     private @Nullable SettingsTable read;
 
-    /// A request that is judged; `shard` is where it goes.
-    private record Asked(ArrivedRequest request, String topic, int shard) {}
+    /// A request that is judged; `shard` is where it goes. A send has no `group`.
+    private record Asked(
+            ArrivedRequest request, String topic, @Nullable String group, int shard) {}
 
     /// What is held back goes on on `lane`.
     public Quotas(Supplier<List<String>> shards, Environment environment, Lane lane) {
@@ -102,11 +103,11 @@ public final class Quotas {
     public void admit(
             ArrivedRequest request, int shard, Consumer<ArrivedRequest> onward, Consumer<ArrivedRequest> later) {
         switch (request.content()) {
-            case Request.Send send -> send(send, new Asked(request, send.topic(), shard), onward);
+            case Request.Send send -> send(send, new Asked(request, send.topic(), null, shard), onward);
             case Request.Pull pull ->
-                pull(new Asked(request, pull.topic(), shard), pulls.deadlineNanos(pull), onward, later);
+                pull(new Asked(request, pull.topic(), pull.group(), shard), pulls.deadlineNanos(pull), onward, later);
             case Request.Pop pop ->
-                pull(new Asked(request, pop.topic(), shard), pulls.deadlineNanos(pop), onward, later);
+                pull(new Asked(request, pop.topic(), pop.group(), shard), pulls.deadlineNanos(pop), onward, later);
             default -> onward.accept(request);
         }
     }
@@ -139,7 +140,7 @@ public final class Quotas {
             // As if it had come only now, by the quotas of now.
             @Override
             public void judgeAgain() {
-                var again = new Asked(asked.request.heldUntil(clock.nanos()), asked.topic, asked.shard);
+                var again = new Asked(asked.request.heldUntil(clock.nanos()), asked.topic, asked.group, asked.shard);
                 pull(again, deadlineNanos, later, later);
             }
 
@@ -152,11 +153,12 @@ public final class Quotas {
 
     private Payers payers(Asked asked) {
         var quotas = table;
-        var payers = new ArrayList<Payer>(3);
+        var payers = new ArrayList<Payer>(4);
         add(payers, quotas, Kind.USER, asked.request.user(), asked.shard);
         add(payers, quotas, Kind.CLIENT, clientId(asked.request), asked.shard);
         add(payers, quotas, Kind.TOPIC, asked.topic, asked.shard);
-        return new Payers(payers);
+        add(payers, quotas, Kind.GROUP, asked.group, asked.shard);
+        return new Payers(payers, asked.group);
     }
 
     private @Nullable String clientId(ArrivedRequest request) {
@@ -175,7 +177,7 @@ public final class Quotas {
         return payers.all().stream()
                 .filter(payer -> payer.limits().of(QuotaKind.CONNECTIONS) != QuotaKind.UNLIMITED)
                 .filter(payer -> !isConnected(payer, request))
-                .map(payer -> new Excess(payer, QuotaKind.CONNECTIONS, 0))
+                .map(payer -> new Excess(payer, QuotaKind.CONNECTIONS, 0, payers.group()))
                 .findFirst();
     }
 

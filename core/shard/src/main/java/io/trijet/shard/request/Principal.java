@@ -6,9 +6,10 @@ import io.trijet.protocol.name.Language;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A client whose requests enter the node as values: a version 5 client. `proof` is the signature of its call, and
-/// `connection` the end of the network connection on which the call came.
-public record Principal(String clientId, Language language, Optional<SignedText> proof, CloseListeners connection) {
+/// A client whose requests enter the node as values: a version 5 client. `release` is its version, `proof` the
+/// signature of its call, and `connection` the end of the network connection on which the call came.
+public record Principal(
+        String clientId, Language language, String release, Optional<SignedText> proof, CloseListeners connection) {
     /// The user that it claims to be; null if its call is not signed.
     public @Nullable String user() {
         return proof.map(SignedText::user).orElse(null);

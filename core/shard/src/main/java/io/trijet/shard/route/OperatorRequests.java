@@ -49,8 +49,8 @@ public final class OperatorRequests {
     }
 
     /// Asks a member, this one too, about its own replica of the shard. One that keeps none does not answer.
-    public void askMember(NodeId member, String shard, int code, Consumer<Optional<Frame>> whenKnown) {
-        var question = RequestRouter.question(code, Fields.NONE, Response.NO_BODY);
+    public void askMember(NodeId member, String shard, int code, Fields fields, Consumer<Optional<Frame>> whenKnown) {
+        var question = RequestRouter.question(code, fields, Response.NO_BODY);
         var own = config.own().broker();
         int number = number(shard);
         boolean isOwn = member.equals(config.self());

@@ -20,8 +20,15 @@ public final class StateProposals {
     private final Appender appender;
     private final PendingAppends waiting;
     private final ShardLeadership leadership;
+    private final ChangeEvents events;
 
-    public StateProposals(StateMachine machine, Appender appender, PendingAppends waiting, ShardLeadership leadership) {
+    public StateProposals(
+            StateMachine machine,
+            Appender appender,
+            PendingAppends waiting,
+            ShardLeadership leadership,
+            ChangeEvents events) {
+        this.events = events;
         this.machine = machine;
         this.appender = appender;
         this.waiting = waiting;
@@ -48,8 +55,10 @@ public final class StateProposals {
             return;
         }
         for (var before : changes.subList(0, changes.size() - 1)) machine.propose(before, AppendListener.NOBODY);
-        boolean proposed =
-                machine.propose(changes.getLast(), appender.untilServed(outcome -> tell(outcome, exchange, whenSafe)));
+        boolean proposed = machine.propose(changes.getLast(), appender.untilServed(outcome -> {
+            if (outcome != AppendOutcome.UNKNOWN) events.made(changes, exchange.request());
+            tell(outcome, exchange, whenSafe);
+        }));
         if (!proposed) exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, leadership.refusal());
     }
 

@@ -16,6 +16,7 @@ public final class TrafficCounters {
     private final Clock clock;
     private final TrafficStatistics statistics;
     private final DayTotals days;
+    private final QueueReaders readers = new QueueReaders();
     private final SampledTotal in = new SampledTotal();
     private final SampledTotal out = new SampledTotal();
     private final SampledTotal foundPulls = new SampledTotal();
@@ -43,9 +44,9 @@ public final class TrafficCounters {
         if (topic.equals(Names.TIMER_TOPIC) || topic.equals(Names.SCHEDULE_TOPIC)) delayed.add(messages);
     }
 
-    /// The same messages came from this user or, without users, this producer group.
-    public void sentBy(String sender, int messages, long bytes) {
-        statistics.sentBy(sender, messages, bytes);
+    /// The same messages came from this producer.
+    public void sentBy(TrafficStatistics.Producer producer, int messages, long bytes) {
+        statistics.sentBy(producer, messages, bytes);
     }
 
     /// A message that waited for its time arrived in its topic.
@@ -132,6 +133,10 @@ public final class TrafficCounters {
     /// By topic and consumer group, over the last minute, hour and day.
     public TrafficStatistics statistics() {
         return statistics;
+    }
+
+    public QueueReaders readers() {
+        return readers;
     }
 
     /// By days.

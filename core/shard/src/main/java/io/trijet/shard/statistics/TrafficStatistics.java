@@ -3,6 +3,7 @@ package io.trijet.shard.statistics;
 
 import io.trijet.environment.Clock;
 import io.trijet.protocol.body.BrokerStats;
+import io.trijet.protocol.body.TopicProducers;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.statistics.DayTrafficSearch.Counted;
 import io.trijet.storage.index.QueueKey;
@@ -20,7 +21,19 @@ public final class TrafficStatistics {
     /// Pairs of consumer group and queue.
     public static final int MOST_QUEUES = 10_000;
 
+    /// Combinations of topic, sender and host.
+    public static final int MOST_PRODUCERS = 5_000;
+
+    static final int MOST_LISTED = 200;
     private static final int MOST_CHARS = 255;
+
+    /// `sender` is a user or, without users, a producer group. Clients may call themselves anything: of a long name the
+    /// beginning counts.
+    public record Producer(String topic, String sender, String host) {
+        public Producer {
+            if (sender.length() > MOST_CHARS) sender = sender.substring(0, MOST_CHARS);
+        }
+    }
 
     /// Messages of a queue that a consumer group got.
     private record QueueConsumption(String group, QueueKey queue) {}
@@ -36,6 +49,7 @@ public final class TrafficStatistics {
     private final RollingCounts gotByUsers = new RollingCounts(0);
     private final RecentCounts<String> topics = new RecentCounts<>(MOST_KEYS);
     private final RecentCounts<String> senders = new RecentCounts<>(MOST_KEYS);
+    private final RecentCounts<Producer> producers = new RecentCounts<>(MOST_PRODUCERS);
     private final RecentCounts<Consumption> consumptions = new RecentCounts<>(MOST_KEYS);
     private final RecentCounts<Consumption> sentBack = new RecentCounts<>(MOST_KEYS);
     private final RecentCounts<QueueConsumption> queueConsumptions = new RecentCounts<>(MOST_QUEUES);
@@ -52,6 +66,7 @@ public final class TrafficStatistics {
         beat = (int) beats();
         topics.forgetIdle(beat);
         senders.forgetIdle(beat);
+        producers.forgetIdle(beat);
         consumptions.forgetIdle(beat);
         sentBack.forgetIdle(beat);
         queueConsumptions.forgetIdle(beat);
@@ -64,11 +79,23 @@ public final class TrafficStatistics {
         topics.of(topic, beat).add(beat, messages, bytes, 0);
     }
 
-    /// A user or, without users, a producer group sent them. Clients may call themselves anything: of a long name the
-    /// beginning counts.
-    public void sentBy(String sender, int messages, long bytes) {
-        var name = sender.length() > MOST_CHARS ? sender.substring(0, MOST_CHARS) : sender;
-        senders.of(name, beat).add(beat, messages, bytes, 0);
+    /// The producer has sent them.
+    public void sentBy(Producer producer, int messages, long bytes) {
+        senders.of(producer.sender, beat).add(beat, messages, bytes, 0);
+        producers.of(producer, beat).add(beat, messages, bytes, 0);
+    }
+
+    /// Who has sent to the topic within the last day: the `MOST_LISTED` that did so last.
+    public TopicProducers producersOf(String topic) {
+        return new TopicProducers(producers.all().reversed().stream()
+                .filter(each -> each.getKey().topic.equals(topic))
+                .limit(MOST_LISTED)
+                .map(each -> new TopicProducers.Producer(
+                        each.getKey().sender,
+                        each.getKey().host,
+                        perSecond(each.getValue()),
+                        span(each.getValue(), Window.DAY, TrafficKind.MESSAGES).sum()))
+                .toList());
     }
 
     /// One pull was answered with messages after so many milliseconds.
@@ -87,6 +114,7 @@ public final class TrafficStatistics {
     /// The next topic of that name begins with nothing.
     public void topicDeleted(String topic) {
         topics.forget(topic::equals);
+        producers.forget(one -> one.topic.equals(topic));
         consumptions.forget(one -> one.topic().equals(topic));
         sentBack.forget(one -> one.topic().equals(topic));
         queueConsumptions.forget(one -> one.queue().topic().equals(topic));

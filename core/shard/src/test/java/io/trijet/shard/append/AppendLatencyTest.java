@@ -25,4 +25,13 @@ final class AppendLatencyTest {
         times.add(MILLI, 5);
         assertThat(times.lastMinute(5 + 2 * MINUTE)).containsOnly(0);
     }
+
+    @Test
+    void the_bound_of_a_class_is_above_its_times_by_a_quarter_at_most() {
+        for (long micros = 4; micros < 100_000_000; micros += 1 + micros / 7) {
+            var one = new AppendLatency(0);
+            one.add(micros * 1_000, 0);
+            assertThat(one.counts().firstKey()).isBetween(micros + 1, micros + Math.max(1, micros / 4));
+        }
+    }
 }

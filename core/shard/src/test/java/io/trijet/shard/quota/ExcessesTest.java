@@ -16,7 +16,7 @@ class ExcessesTest {
     private static Payers.Excess excess(String client) {
         var limits = new QuotaTable.Limits(Map.of(QuotaKind.MESSAGES_IN, 1L));
         var payer = new Payers.Payer(new SettingScope(Kind.CLIENT, client), limits, new Usage(0));
-        return new Payers.Excess(payer, QuotaKind.MESSAGES_IN, 1);
+        return new Payers.Excess(payer, QuotaKind.MESSAGES_IN, 1, null);
     }
 
     @Test

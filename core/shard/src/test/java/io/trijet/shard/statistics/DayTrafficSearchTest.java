@@ -29,7 +29,7 @@ final class DayTrafficSearchTest {
         statistics.put("small", 9, 90);
         statistics.put("big", 1, 500);
         statistics.put("%RETRY%readers", 1, 5000);
-        statistics.sentBy("team-a", 10, 590);
+        statistics.sentBy(new TrafficStatistics.Producer("orders", "team-a", "10.0.0.7"), 10, 590);
         statistics.got("readers", new QueueKey("small", 0), 2, 20, 1);
         statistics.got("readers", new QueueKey("big", 1), 1, 500, 1);
 

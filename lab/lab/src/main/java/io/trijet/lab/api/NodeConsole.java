@@ -11,6 +11,8 @@ import io.trijet.lab.http.Parameters;
 import io.trijet.lab.http.Routes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /// The routes that the views of topics, consumers and messages read, the same as those of a node's console: passed on
@@ -21,10 +23,23 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
     /// Longer than a node waits for a leader to take what it sends.
     private static final Duration LONG = Duration.ofSeconds(35);
 
+    /// The routes that change something, with their fields.
+    private static final Map<String, List<String>> CHANGES = Map.of(
+            "send-again", List.of("consumer", "id", "sentAgain"),
+            "reset-preview", List.of("consumer", "topic", "group", "queue", "to", "millis", "offset"),
+            "reset", List.of("consumer", "queues"),
+            "pause", List.of("consumer", "paused"),
+            "quota", List.of("who", "limits"));
+
     @Override
     public void register(Routes routes) {
         routes.get(PATH + "{name}", this::read);
-        routes.post(PATH + "send-again", this::sendAgain);
+        CHANGES.forEach((name, fields) -> routes.post(
+                PATH + name,
+                request -> change(
+                        name,
+                        Parameters.ofBody(request, fields.toArray(String[]::new))
+                                .given())));
     }
 
     private JsonNode read(ServerRequest request) throws NodeApiClient.Refused, InterruptedException {
@@ -48,16 +63,15 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
     }
 
     /// Only one node is given it: if the answer is lost, what became of it is not known.
-    private JsonNode sendAgain(ServerRequest request) throws NodeApiClient.Refused, InterruptedException {
-        var body = Parameters.ofBody(request, "consumer", "id", "sentAgain").given();
+    private JsonNode change(String name, Object body) throws NodeApiClient.Refused, InterruptedException {
         var node = asked(PATH + "access").node();
         try {
-            return http.post(node, PATH + "send-again", body, LONG);
+            return http.post(node, PATH + name, body, LONG);
         } catch (IOException e) {
             throw new LabProblem(
                     504,
-                    node.name() + " did not answer, so the copy may be stored or not",
-                    "look at the dead letters again: they tell what was sent again",
+                    node.name() + " did not answer, so it may be done or not",
+                    "load the page again: it shows what is in force",
                     e);
         }
     }

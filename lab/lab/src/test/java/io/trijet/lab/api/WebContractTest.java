@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.trijet.api.answer.AccessPages;
 import io.trijet.api.answer.ConsolePages;
+import io.trijet.api.answer.HistoryPage;
+import io.trijet.api.answer.MessageDelivery;
 import io.trijet.api.answer.MessagePage;
 import io.trijet.api.answer.NodeSettings;
+import io.trijet.api.answer.OffsetReset;
 import io.trijet.api.answer.ProblemDetails;
 import io.trijet.api.answer.Verification;
 import io.trijet.lab.operation.Comparisons;
@@ -36,7 +40,8 @@ final class WebContractTest {
             Pattern.compile("(?s)export interface (\\w+)(?: extends (\\w+))? \\{\\n(.*?)\\n\\}");
     private static final Pattern FIELD = Pattern.compile("(\\w+)\\??: ((?:[^;{]|\\{[^}]*\\})+);");
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/");
-    private static final Set<Type> NUMBERS = Set.of(int.class, long.class, Integer.class, Long.class, Double.class);
+    private static final Set<Type> NUMBERS =
+            Set.of(int.class, long.class, Integer.class, Long.class, double.class, Double.class);
 
     /// What each call answers.
     private static final Map<String, Class<?>> ANSWERS = Map.ofEntries(
@@ -48,6 +53,12 @@ final class WebContractTest {
             Map.entry("ConsumerList", ConsolePages.ConsumerList.class),
             Map.entry("ConsumerDetail", ConsolePages.ConsumerPage.class),
             Map.entry("MessagePage", MessagePage.class),
+            Map.entry("StoredBody", MessagePage.StoredBody.class),
+            Map.entry("Trace", MessageDelivery.Trace.class),
+            Map.entry("OffsetReset", OffsetReset.class),
+            Map.entry("HistoryPage", HistoryPage.class),
+            Map.entry("UserList", AccessPages.UserList.class),
+            Map.entry("QuotaList", AccessPages.QuotaList.class),
             Map.entry("NodeSettings", NodeSettings.class),
             Map.entry("LabState", State.class),
             Map.entry("History", LiveApi.History.class),

@@ -38,8 +38,8 @@ final class ClusterQueries {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     /// Longer than a request waits for a leader before it is given up.
     private static final Duration SEND_PATIENCE = Duration.ofSeconds(30);
-    /// Who asks, for shards that want an address.
-    private static final Address OPERATOR = new Address("127.0.0.1", 0);
+    /// Who asks, for shards that want an address. They note no event for port 0: `ChangeLog` does.
+    static final Address OPERATOR = new Address("127.0.0.1", 0);
 
     private final NodeQueries node;
 
@@ -64,8 +64,13 @@ final class ClusterQueries {
 
     /// Asks a member about its own replica of a shard.
     <T> Pending<T> askMember(NodeId member, String shard, int code, Function<JsonValue, T> read) {
+        return askMember(member, shard, code, Fields.NONE, read);
+    }
+
+    <T> Pending<T> askMember(NodeId member, String shard, int code, Fields fields, Function<JsonValue, T> read) {
         var asked = asked(
-                PATIENCE, (Consumer<Optional<Frame>> answer) -> requests().askMember(member, shard, code, answer));
+                PATIENCE,
+                (Consumer<Optional<Frame>> answer) -> requests().askMember(member, shard, code, fields, answer));
         return () -> body(asked).map(bytes -> read.apply(Json.read(bytes)));
     }
 
@@ -80,11 +85,15 @@ final class ClusterQueries {
 
     /// Changes something: the whole answer, whatever it is.
     Optional<Frame> send(String shard, int code, Fields fields, MemorySegment body, Address from) {
-        return asked(
-                        SEND_PATIENCE,
-                        (Consumer<Optional<Frame>> answer) -> requests().ask(shard, code, fields, body, from, answer))
-                .join()
-                .flatMap(Function.identity());
+        return begin(shard, code, fields, body, from).await();
+    }
+
+    /// The same, for several at once.
+    Pending<Frame> begin(String shard, int code, Fields fields, MemorySegment body, Address from) {
+        var asked = asked(
+                SEND_PATIENCE,
+                (Consumer<Optional<Frame>> answer) -> requests().ask(shard, code, fields, body, from, answer));
+        return () -> asked.join().flatMap(Function.identity());
     }
 
     /// Reads from this node's replica, whoever leads. What only other nodes keep, the leader reads.

@@ -14,7 +14,10 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.name.SettingScope;
+import io.trijet.shard.activity.EventLog;
+import io.trijet.shard.state.ChangeEvents;
 import java.util.ArrayList;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -41,6 +44,7 @@ final class ConfigRoutes {
         ControlApi.get(routing, "/v1/config", (_, response) -> send(response, page()));
         routing.post("/v1/config", this::change);
         routing.post("/v1/config/preview", this::preview);
+        routing.post("/v1/console/quota", this::quota);
     }
 
     private void preview(ServerRequest request, ServerResponse response) {
@@ -61,7 +65,33 @@ final class ConfigRoutes {
         ControlChanges.requireKnown(body, "scope", "set", "remove");
         checkSuper(request);
         var scope = body.path("scope").asString(SettingScope.CLUSTER.toString());
-        var change = change(body);
+        change(request, scope, change(body));
+        send(response, page());
+    }
+
+    /// Sets or removes quotas, with the keys of the command line: `{"who":"group:billing","limits":{"out":"50/s"}}`. An
+    /// empty value removes one.
+    private void quota(ServerRequest request, ServerResponse response) {
+        var body = ControlChanges.body(access, request);
+        ControlChanges.requireKnown(body, "who", "limits");
+        checkSuper(request);
+        var who = body.path("who").asString("");
+        if (SettingScope.parse(who).filter(scope -> scope.kind().hasQuotas()).isEmpty())
+            throw Problem.wrongParameter(
+                    "'" + who + "' has no quotas", "who is user:NAME, client:ID, topic:NAME or group:NAME");
+        var set = new TreeMap<String, String>();
+        var removed = new ArrayList<String>();
+        for (var limit : body.path("limits").properties()) {
+            var value = limit.getValue().asString("").strip();
+            if (value.isEmpty()) removed.add("quota-" + limit.getKey());
+            else set.put("quota-" + limit.getKey(), value);
+        }
+        change(request, who, new SettingsChange(set, removed));
+        send(response, Map.of("who", who));
+    }
+
+    private void change(ServerRequest request, String scope, SettingsChange change) {
+        ChangeLog.describe(request, EventLog.Kind.SETTING, ChangeEvents.text(scope, change.set(), change.removed()));
         var remote =
                 new Address(request.remotePeer().host(), request.remotePeer().port());
         LOG.info(
@@ -75,7 +105,7 @@ final class ConfigRoutes {
                 RequestCode.CHANGE_SETTINGS_FOR_OPERATOR,
                 Fields.of("scope", scope),
                 change.encode(),
-                remote);
+                ClusterQueries.OPERATOR);
         if (answer.isEmpty())
             throw new Problem(
                     504,
@@ -88,7 +118,6 @@ final class ConfigRoutes {
                     "Settings not changed",
                     String.valueOf(answer.get().remark()),
                     "GET /v1/config lists the keys, and which can be changed while the node runs");
-        send(response, page());
     }
 
     /// Of the cluster's users only super users change settings. Others whom the node lets in are its operators.

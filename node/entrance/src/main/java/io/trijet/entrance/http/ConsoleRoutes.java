@@ -7,9 +7,19 @@ import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.ConsolePages;
 import io.trijet.api.answer.ConsolePages.CallerAccess;
+import io.trijet.api.answer.MessagePage;
 import io.trijet.entrance.http.MessageRow.Position;
+import io.trijet.entrance.login.Person;
 import io.trijet.http.PageFiles;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.TopicProducers;
+import io.trijet.shard.activity.EventLog;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -25,6 +35,8 @@ final class ConsoleRoutes {
     private static final Pattern VIEW = Pattern.compile("#/[!-~]*");
     /// Also the most consumer groups at once, since each is asked about.
     private static final int LISTED = 100;
+    /// A year.
+    private static final int MAX_MINUTES = 365 * 24 * 60;
 
     private final NodeQueries node;
     private final HttpAccess access;
@@ -33,8 +45,11 @@ final class ConsoleRoutes {
     private final ConsumerGroups consumers;
     private final MessageLookup lookup;
     private final DeadLetters deadLetters;
+    private final MessageTracer tracer;
+    private final HistoryRecorder history;
 
-    ConsoleRoutes(NodeQueries node, HttpAccess access, Logins logins) {
+    ConsoleRoutes(NodeQueries node, HttpAccess access, Logins logins, HistoryRecorder history) {
+        this.history = history;
         this.logins = logins;
         this.node = node;
         this.access = access;
@@ -42,6 +57,7 @@ final class ConsoleRoutes {
         consumers = new ConsumerGroups(node, cluster);
         lookup = new MessageLookup(node, cluster);
         deadLetters = new DeadLetters(node, cluster, lookup);
+        tracer = new MessageTracer(node, cluster, lookup, consumers);
     }
 
     void routes(HttpRouting.Builder routing) {
@@ -54,7 +70,28 @@ final class ConsoleRoutes {
         ControlApi.get(routing, "/login", this::login);
         ControlApi.get(routing, "/login/callback", logins::finish);
         answer(routing, "access", this::access);
-        answer(routing, "members", _ -> MemberFigures.page(cluster, node.requiredView(), node.health()));
+        answer(
+                routing,
+                "members",
+                _ -> MemberFigures.page(cluster, node.requiredView(), node.health(), history.stuck()));
+        answer(
+                routing,
+                "history",
+                request -> history.page(Duration.ofMinutes(number(request, "minutes", 60, 1, MAX_MINUTES))));
+        answer(
+                routing,
+                "users",
+                _ -> AccessLists.users(
+                        node.known().catalog().access(),
+                        node.known().config().settings().access().mode()));
+        answer(
+                routing,
+                "quotas",
+                _ -> AccessLists.quotas(
+                        node.known().catalog().settings(),
+                        new MemberSurvey(cluster, node.requiredView())
+                                .ofThrottled()
+                                .get()));
         answer(routing, "topics", request -> {
             var query = request.query();
             var kinds = new TopicPages.Kinds(
@@ -62,26 +99,46 @@ final class ConsoleRoutes {
                     query.first("empty").filter("false"::equals).isEmpty());
             return TopicPages.list(node.requiredView(), part(request, MAX_LISTED), kinds);
         });
-        answer(
-                routing,
-                "topic",
-                request -> TopicPages.one(node.requiredView(), required(request, "name"), cluster::queues));
+        answer(routing, "topic", request -> topic(required(request, "name")));
         answer(routing, "traffic", request -> {
             var by = request.query().first("by").orElse("topic");
             return TrafficPages.list(cluster, node.requiredView(), by, part(request, MAX_LISTED));
         });
         answer(routing, "consumers", request -> consumers.list(part(request, LISTED)));
-        answer(routing, "consumer", request -> consumers.one(required(request, "name")));
+        answer(routing, "consumer", request -> {
+            access.checkReading(request, required(request, "name"));
+            return consumers.one(required(request, "name"));
+        });
         answer(routing, "messages", request -> {
             access.checkMessages(request);
             return lookup.answer(request);
         });
         answer(routing, "dead-letters", request -> {
-            access.checkMessages(request);
+            access.checkDeadLetters(request, required(request, "consumer"));
             var last = request.query().first("after").map(Position::parse);
             return deadLetters.page(required(request, "consumer"), last);
         });
+        answer(routing, "trace", request -> {
+            access.checkMessages(request);
+            return tracer.trace(required(request, "id"));
+        });
+        answer(routing, "body", this::body);
         routing.post("/v1/console/send-again", this::sendAgain);
+    }
+
+    private ConsolePages.TopicPage topic(String name) {
+        var view = node.requiredView();
+        var producers = new MemberSurvey(cluster, view)
+                .ofReplicas(RequestCode.GET_TOPIC_PRODUCERS, Fields.of("topic", name), TopicProducers::fromJson);
+        return TopicPages.one(view, name, cluster::queues, producers.get());
+    }
+
+    /// With `consumer`, only of that group's dead letters.
+    private MessagePage.StoredBody body(ServerRequest request) {
+        var group = request.query().first("consumer").asOptional();
+        group.ifPresentOrElse(name -> access.checkDeadLetters(request, name), () -> access.checkMessages(request));
+        var id = required(request, "id");
+        return MessageText.whole(group.isPresent() ? deadLetters.find(group.get(), id) : tracer.find(id));
     }
 
     private static void answer(HttpRouting.Builder routing, String name, Function<ServerRequest, ?> page) {
@@ -102,27 +159,44 @@ final class ConsoleRoutes {
             logins.begin(request, response, view);
             return;
         }
-        try {
-            access.checkMessages(request);
-        } catch (Problem problem) {
-            // After a 403 a browser would keep what was typed, and never ask again.
-            throw new Problem(401, "Log in", String.valueOf(problem.getMessage()), "load /login again");
-        }
+        var rights = access(request);
+        // After a 403 a browser would keep what was typed, and never ask again.
+        if (!rights.mayRedrive() && !rights.mayChangeGroup())
+            throw new Problem(401, "Log in", rights.why(), "load /login again");
         response.status(303).header(HeaderNames.LOCATION, "/console" + view).send();
     }
 
+    /// Of the group that `consumer` names, if any.
     private CallerAccess access(ServerRequest request) {
+        var person = access.personOf(request).map(Person::name);
+        var why = refusal(() -> access.checkMessages(request));
+        if (why.isEmpty()) return new CallerAccess(true, "", true, true, person);
+        var group = request.query().first("consumer").asOptional();
+        return new CallerAccess(
+                false,
+                why.get(),
+                group.filter(name -> refusal(() -> access.checkDeadLetters(request, name))
+                                .isEmpty())
+                        .isPresent(),
+                group.filter(name -> refusal(() -> access.checkGroupChange(request, name, List.of()))
+                                .isEmpty())
+                        .isPresent(),
+                person);
+    }
+
+    private static Optional<String> refusal(Runnable check) {
         try {
-            access.checkMessages(request);
-            return new CallerAccess(true, "");
+            check.run();
+            return Optional.empty();
         } catch (Problem problem) {
-            return new CallerAccess(false, String.valueOf(problem.getMessage()));
+            return Optional.of(String.valueOf(problem.getMessage()));
         }
     }
 
     private void sendAgain(ServerRequest request, ServerResponse response) {
-        var body = ControlChanges.body(access, request);
+        var body = ControlChanges.uncheckedBody(access, request);
         var consumer = body.path("consumer").asString("");
+        access.checkDeadLetters(request, consumer);
         var id = body.path("id").asString("");
         var times = body.path("sentAgain");
         if (consumer.isEmpty() || id.isEmpty() || !times.isInt())
@@ -134,6 +208,7 @@ final class ConsoleRoutes {
                 consumer,
                 id,
                 request.remotePeer().host());
+        ChangeLog.describe(request, EventLog.Kind.GROUP, "dead letters of group " + consumer + " redriven");
         send(response, deadLetters.sendAgain(consumer, id, times.intValue()));
     }
 

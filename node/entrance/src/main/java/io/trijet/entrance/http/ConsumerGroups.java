@@ -1,21 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
-import io.trijet.api.answer.ConsolePages.ConnectedClient;
 import io.trijet.api.answer.ConsolePages.ConsumedQueue;
 import io.trijet.api.answer.ConsolePages.ConsumerList;
 import io.trijet.api.answer.ConsolePages.ConsumerPage;
 import io.trijet.api.answer.ConsolePages.ConsumerSummary;
 import io.trijet.broker.log.QueuePage;
 import io.trijet.broker.view.NodeView;
+import io.trijet.entrance.history.BacklogCounter;
 import io.trijet.entrance.http.ClusterQueries.Pending;
+import io.trijet.entrance.http.MemberSurvey.Reply;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
-import io.trijet.protocol.body.ClientConnection;
 import io.trijet.protocol.body.ConsumeStats;
-import io.trijet.protocol.body.ConsumerConnections;
+import io.trijet.protocol.body.GroupActivity;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.GroupMembers;
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.body.NodeActivity;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.protocol.name.Names;
+import io.trijet.protocol.name.SettingScope;
 import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,8 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
-/// Consumer groups for people: what each has yet to read, since when, and who is connected, in the whole cluster.
+/// Consumer groups for people: what each has yet to read, since when and why, and who is connected, in the whole
+/// cluster.
 final class ConsumerGroups {
     private final NodeQueries node;
     private final ClusterQueries cluster;
@@ -37,7 +44,7 @@ final class ConsumerGroups {
 
     /// Queries about one group, all sent at once.
     private record Questions(
-            String group, Pending<ConsumerConnections> clients, Map<String, Pending<ConsumeStats>> progress) {}
+            String group, Pending<GroupMembers> members, Map<String, Pending<ConsumeStats>> progress) {}
 
     /// A page of groups, unless asked otherwise those with the most to read first.
     ConsumerList list(ListPart part) {
@@ -54,114 +61,188 @@ final class ConsumerGroups {
                 "lag", Comparator.comparingLong(name -> lags.getOrDefault(name, 0L)),
                 "deadLetters",
                         Comparator.comparingLong(name -> TopicPages.messages(view, Names.deadLetterTopic(name)))));
-        var shown = part.page(part.sorted(found, orders)).stream().map(name -> questions(view, name)).toList().stream()
-                .map(asked -> summary(view, asked))
+        var throttled = new MemberSurvey(cluster, view).ofThrottled();
+        var asked = part.page(part.sorted(found, orders)).stream()
+                .map(name -> questions(view, name))
                 .toList();
-        return new ConsumerList(found.size(), shown);
+        var answers = asked.stream().map(each -> new Answers(view, each, false)).toList();
+        var quotas = throttled.get();
+        return new ConsumerList(
+                found.size(),
+                answers.stream().map(each -> each.page(quotas).consumer()).toList());
+    }
+
+    /// One group, queue by queue and client by client.
+    ConsumerPage one(String group) {
+        var view = node.requiredView();
+        require(view, group);
+        var throttled = new MemberSurvey(cluster, view).ofThrottled();
+        return new Answers(view, questions(view, group), true).page(throttled.get());
+    }
+
+    static void require(NodeView view, String group) {
+        if (view.subscriptionGroups().stream().noneMatch(known -> known.name().equals(group)))
+            throw new Problem(
+                    404,
+                    "No such group",
+                    "there is no consumer group '" + group + "'",
+                    "trijet group list, or GET /v1/console/consumers, lists them");
     }
 
     private Questions questions(NodeView view, String group) {
-        var fields = Fields.of("consumerGroup", group);
-        var first = view.shards().getFirst().name();
-        var clients =
-                cluster.ask(first, RequestCode.GET_CONSUMER_CONNECTION_LIST, fields, ConsumerConnections::fromJson);
+        var members = cluster.askMember(
+                view.self(),
+                view.shards().getFirst().name(),
+                RequestCode.GET_GROUP_MEMBERS,
+                Fields.of("group", group),
+                GroupMembers::fromJson);
         var progress = new LinkedHashMap<String, Pending<ConsumeStats>>();
         for (var each : view.shards())
             progress.put(
                     each.name(),
-                    cluster.ask(each.name(), RequestCode.GET_CONSUME_STATS, fields, ConsumeStats::fromJson));
-        return new Questions(group, clients, progress);
+                    cluster.ask(
+                            each.name(),
+                            RequestCode.GET_CONSUME_STATS,
+                            Fields.of("consumerGroup", group),
+                            ConsumeStats::fromJson));
+        return new Questions(group, members, progress);
     }
 
-    private ConsumerSummary summary(NodeView view, Questions asked) {
-        var queues = queues(asked);
-        return new ConsumerSummary(
-                asked.group(),
-                queues.map(ConsumerGroups::lag),
-                queues.flatMap(this::oldest),
-                clients(asked).size(),
-                TopicPages.messages(view, Names.deadLetterTopic(asked.group())));
-    }
-
-    private static List<ClientConnection> clients(Questions asked) {
-        return asked.clients().await().map(ConsumerConnections::connections).orElse(List.of());
-    }
-
-    /// One queue as the group has read it.
-    private record Progress(String group, QueueKey queue, ConsumeStats.Progress told) {
-        long lag() {
-            return Math.max(0, told.brokerOffset() - told.consumerOffset());
-        }
-    }
+    /// One queue as the group has read it. `waitingSince` is when its oldest message was stored.
+    private record Progress(MessageQueue queue, ConsumeStats.Progress told, Optional<Long> waitingSince) {}
 
     /// Empty if a broker name did not answer: part of a sum would look like all of it.
-    private static Optional<List<Progress>> queues(Questions asked) {
+    private Optional<List<Progress>> progress(Questions asked) {
         var found = new ArrayList<Progress>();
         for (var entry : asked.progress().entrySet()) {
             var stats = entry.getValue().await();
             if (stats.isEmpty()) return Optional.empty();
             stats.get()
                     .queues()
-                    .forEach((queue, progress) -> found.add(
-                            new Progress(entry.getKey(), new QueueKey(queue.topic(), queue.queueId()), progress)));
+                    .forEach((queue, told) -> found.add(new Progress(
+                            queue, told, lag(told) == 0 ? Optional.empty() : storedAt(queue, told.oldestOffset()))));
         }
         return Optional.of(found);
     }
 
-    private static long lag(List<Progress> queues) {
-        return queues.stream().mapToLong(Progress::lag).sum();
+    private static long lag(ConsumeStats.Progress told) {
+        return Math.max(0, told.brokerOffset() - told.consumerOffset());
     }
 
-    /// When the oldest message was stored that the group has yet to read.
-    private Optional<Long> oldest(List<Progress> queues) {
-        return queues.stream().flatMap(queue -> waitingSince(queue).stream()).min(Comparator.naturalOrder());
-    }
-
-    private Optional<Long> waitingSince(Progress queue) {
-        return queue.lag() == 0 ? Optional.empty() : storedAt(queue);
-    }
-
-    private Optional<Long> storedAt(Progress queue) {
+    private Optional<Long> storedAt(MessageQueue queue, long offset) {
         var wanted = new QueuePage.Wanted(
-                queue.queue(), new QueuePage.Start.Offset(queue.told().oldestOffset()), false, 1);
-        return cluster.page(queue.group(), wanted).messages().stream()
+                new QueueKey(queue.topic(), queue.queueId()), new QueuePage.Start.Offset(offset), false, 1);
+        return cluster.page(queue.brokerName(), wanted).messages().stream()
                 .findFirst()
                 .map(message -> MessageCodec.storeTimestamp(message, 0));
     }
 
-    /// One group, queue by queue and client by client.
-    ConsumerPage one(String group) {
-        var view = node.requiredView();
-        boolean isKnown = view.subscriptionGroups().stream()
-                .anyMatch(known -> known.name().equals(group));
-        if (!isKnown)
-            throw new Problem(
-                    404,
-                    "No such group",
-                    "there is no consumer group '" + group + "'",
-                    "GET /v1/console/consumers lists them");
-        var asked = questions(view, group);
-        return new ConsumerPage(
-                summary(view, asked),
-                queues(asked).map(found -> found.stream().map(this::queue).toList()),
-                clients(asked).stream().map(ConsumerGroups::client).toList());
-    }
+    /// What the cluster says of one group. Unless `isWhole`, its replicas are asked only about a group that is late.
+    private final class Answers {
+        private final NodeView view;
+        private final String group;
+        private final Optional<GroupClients> clients;
+        private final Optional<List<Progress>> progress;
+        private final Optional<Long> oldestMillis;
+        private final boolean isLate;
+        private final Supplier<List<Reply<GroupActivity>>> activity;
 
-    private ConsumedQueue queue(Progress queue) {
-        return new ConsumedQueue(
-                queue.queue().topic(),
-                queue.group(),
-                queue.queue().queueId(),
-                queue.told().oldestOffset(),
-                queue.told().brokerOffset(),
-                queue.lag(),
-                queue.told().inFlight(),
-                queue.told().retried(),
-                waitingSince(queue));
-    }
+        Answers(NodeView view, Questions asked, boolean isWhole) {
+            this.view = view;
+            group = asked.group;
+            clients = asked.members.await().map(GroupClients::new);
+            progress = broadcasts() ? Optional.empty() : progress(asked);
+            oldestMillis = progress.stream()
+                    .flatMap(List::stream)
+                    .flatMap(queue -> queue.waitingSince.stream())
+                    .min(Comparator.naturalOrder());
+            long lateMillis = node.known().parts().clock().wallMillis() - BacklogCounter.STUCK_AFTER.toMillis();
+            isLate = oldestMillis.filter(millis -> millis <= lateMillis).isPresent();
+            activity = isWhole || isLate
+                    ? new MemberSurvey(cluster, view)
+                            .ofReplicas(
+                                    RequestCode.GET_GROUP_ACTIVITY, Fields.of("group", group), GroupActivity::fromJson)
+                    : List::of;
+        }
 
-    private static ConnectedClient client(ClientConnection client) {
-        return new ConnectedClient(
-                client.clientId(), client.address(), client.language().name(), client.version());
+        private boolean broadcasts() {
+            return clients.filter(GroupClients::broadcasts).isPresent();
+        }
+
+        ConsumerPage page(List<Reply<NodeActivity>> nodes) {
+            var replies = activity.get();
+            var owners = new QueueOwners(replies, clients.orElse(GroupClients.NONE));
+            var queues = progress.map(all -> all.stream()
+                    .map(queue -> row(queue, owners.of(queue.queue)))
+                    .toList());
+            var connected = clients.orElse(GroupClients.NONE).connected();
+            var catalog = view.shards().getFirst().state().catalog();
+            var configs = catalog.groupOnEach(
+                            view.shards().stream().map(NodeView.ShardView::name).toList(), group)
+                    .values();
+            var facts = new LagCauses.Facts(
+                    configs.stream().anyMatch(config -> !config.consumeEnabled()),
+                    configs.stream().anyMatch(GroupConfig::orderly),
+                    connected,
+                    queues.orElse(List.of()),
+                    throttled(nodes),
+                    isLate,
+                    rates(replies));
+            var summary = new ConsumerSummary(
+                    group,
+                    queues.map(all -> all.stream().mapToLong(ConsumedQueue::lag).sum()),
+                    oldestMillis,
+                    connected.size(),
+                    TopicPages.messages(view, Names.deadLetterTopic(group)),
+                    facts.isPaused(),
+                    broadcasts(),
+                    clients.isPresent() && !group.startsWith(Names.MIRROR_GROUP_PREFIX)
+                            ? LagCauses.of(facts)
+                            : List.of());
+            return new ConsumerPage(
+                    summary,
+                    queues,
+                    connected,
+                    facts.rates().map(LagCauses.Rates::sent),
+                    facts.rates().map(LagCauses.Rates::delivered),
+                    AccessLists.limits(catalog.settings().of(new SettingScope(SettingScope.Kind.GROUP, group))));
+        }
+
+        private List<NodeActivity.Throttled> throttled(List<Reply<NodeActivity>> nodes) {
+            return nodes.stream()
+                    .flatMap(reply -> reply.answer().stream())
+                    .flatMap(answer -> answer.throttled().stream())
+                    .filter(quota -> quota.groups().contains(group))
+                    .toList();
+        }
+
+        /// Empty unless every leader has answered.
+        private Optional<LagCauses.Rates> rates(List<Reply<GroupActivity>> replies) {
+            if (replies.stream()
+                            .filter(reply -> reply.leads() && reply.answer().isPresent())
+                            .count()
+                    < view.shards().size()) return Optional.empty();
+            var all = replies.stream().flatMap(reply -> reply.answer().stream()).toList();
+            return Optional.of(new LagCauses.Rates(
+                    all.stream().mapToDouble(GroupActivity::sentPerSecond).sum(),
+                    all.stream().mapToDouble(GroupActivity::deliveredPerSecond).sum()));
+        }
+
+        private static ConsumedQueue row(Progress progress, QueueOwners.Ownership owner) {
+            var told = progress.told;
+            return new ConsumedQueue(
+                    progress.queue.topic(),
+                    progress.queue.brokerName(),
+                    progress.queue.queueId(),
+                    told.oldestOffset(),
+                    told.brokerOffset(),
+                    lag(told),
+                    told.inFlight(),
+                    told.retried(),
+                    progress.waitingSince,
+                    owner.client(),
+                    owner.isLocked(),
+                    lag(told) == 0 ? 0 : owner.standsMillis());
+        }
     }
 }

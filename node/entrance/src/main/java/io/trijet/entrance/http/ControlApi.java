@@ -29,6 +29,7 @@ import io.trijet.http.AccessRule;
 import io.trijet.http.Callers;
 import io.trijet.http.HttpConnections;
 import io.trijet.protocol.access.Action;
+import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.runtime.FailedRequests;
 import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.tls.NodeTls;
@@ -61,6 +62,7 @@ public final class ControlApi implements AutoCloseable {
     private final HttpConnections connections;
     private final ChecksumRoute checksums;
     private final LargeAnswers largeAnswers = new LargeAnswers(LargeAnswers.PATIENCE);
+    private final HistoryRecorder history;
     private final WebServer server;
     private final Supplier<ProcessFacts> facts;
 
@@ -78,6 +80,7 @@ public final class ControlApi implements AutoCloseable {
         this.failedRequests = failedRequests;
         this.facts = facts;
         this.metrics = metrics;
+        history = new HistoryRecorder(queries, data);
         checksums =
                 new ChecksumRoute(queries::checksum, queries::isAlive, HttpAnswers::written, ChecksumRoute.INTERVAL);
         var listen = facts.get().config().listening().http();
@@ -109,6 +112,7 @@ public final class ControlApi implements AutoCloseable {
             connections.close();
             throw new IOException("cannot listen for HTTP on " + listen + " (http-listen): is the port in use?");
         }
+        history.start();
     }
 
     /// Uses another certificate for new connections.
@@ -139,7 +143,7 @@ public final class ControlApi implements AutoCloseable {
         routing.addFilter((chain, request, response) -> {
             if (isSentToLogin(request))
                 response.status(303).header(HeaderNames.LOCATION, Logins.PAGE).send();
-            else largeAnswers.serve(request.path().path(), chain::proceed);
+            else serve(request, response, chain::proceed);
         });
         get(routing, "/", ControlApi::front);
         get(routing, "/health/live", (_, response) -> live(response));
@@ -168,13 +172,19 @@ public final class ControlApi implements AutoCloseable {
         voters.routes(routing);
         new BrokerNameRoutes(queries, access, voters::listed).routes(routing);
         new ConfigRoutes(queries, access, () -> facts.get().config()).routes(routing);
-        new ConsoleRoutes(queries, access, logins).routes(routing);
+        new ConsoleRoutes(queries, access, logins, history).routes(routing);
+        new GroupRoutes(queries, access).routes(routing);
         new BackupRoutes(queries, access::checkMessages).routes(routing);
         routing.error(Problem.class, (_, response, problem) -> refuse(response, problem))
                 .error(HttpException.class, (_, response, e) -> refuse(response, unserved(e)))
                 .error(RuntimeException.class, this::failed)
                 .error(AssertionError.class, this::failed)
                 .error(StackOverflowError.class, this::failed);
+    }
+
+    private void serve(ServerRequest request, ServerResponse response, Runnable route) {
+        largeAnswers.serve(request.path().path(), route);
+        if (request.prologue().method().equals(Method.POST)) new ChangeLog(queries, access).answered(request, response);
     }
 
     private void failed(ServerRequest request, ServerResponse response, Throwable fault) {
@@ -268,7 +278,7 @@ public final class ControlApi implements AutoCloseable {
             case "update" -> Action.UPDATE;
             default -> throw Problem.wrongParameter("the action is unknown", "get or update");
         };
-        access.requireUser(request, action);
+        access.requireUser(request, OperatorAccess.toCluster(action));
         send(response, Map.of("allowed", true));
     }
 
@@ -324,6 +334,7 @@ public final class ControlApi implements AutoCloseable {
 
     @Override
     public void close() {
+        history.close();
         server.stop();
         connections.close();
     }

@@ -176,6 +176,19 @@ final class ControlChanges {
     /// The same for other routes.
     static JsonNode body(HttpAccess access, ServerRequest request) {
         access.checkChange(request);
+        var body = read(request);
+        ChangeLog.describe(request, body);
+        return body;
+    }
+
+    /// For routes that check the caller's rights once they know what the request is about.
+    static JsonNode uncheckedBody(HttpAccess access, ServerRequest request) {
+        access.checkForm(request);
+        access.checkKnown(request);
+        return read(request);
+    }
+
+    private static JsonNode read(ServerRequest request) {
         var bytes = request.content().hasEntity() ? request.content().as(byte[].class) : new byte[0];
         try {
             return bytes.length == 0 ? AnswerJson.MAPPER.createObjectNode() : AnswerJson.MAPPER.readTree(bytes);

@@ -96,7 +96,7 @@ final class DeadLetters {
         }
     }
 
-    private StoredMessage find(String consumer, String id) {
+    StoredMessage find(String consumer, String id) {
         return Problem.checked(
                         "give the id of a dead letter",
                         () -> cluster.find(MessageId.parse(id).physicalOffset()))
@@ -130,7 +130,7 @@ final class DeadLetters {
     }
 
     /// It is in the leader's log, and not yet where it has to be.
-    private static boolean isStored(Frame answer) {
+    static boolean isStored(Frame answer) {
         return switch (answer.code()) {
             case ResponseCode.FLUSH_DISK_TIMEOUT, ResponseCode.FLUSH_SLAVE_TIMEOUT, ResponseCode.SLAVE_NOT_AVAILABLE ->
                 true;

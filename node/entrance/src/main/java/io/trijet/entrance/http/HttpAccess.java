@@ -9,7 +9,9 @@ import io.trijet.http.Callers;
 import io.trijet.http.RequestSource;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.access.OperatorAccess;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -23,11 +25,11 @@ import java.util.function.Predicate;
 final class HttpAccess {
     /// Asks the cluster's users.
     interface Users {
-        /// Why this user may not do this to the cluster, or empty. `what` and `host` are for the log.
-        Optional<String> refusal(Credentials given, Action action, String what, String host);
+        /// Why this user may not do this, or empty. `what` and `host` are for the log.
+        Optional<String> refusal(Credentials given, OperatorAccess needed, String what, String host);
 
         /// The same for a person, who may do what the cluster's roles permit.
-        Optional<String> refusal(Person person, Action action, String what, String host);
+        Optional<String> refusal(Person person, OperatorAccess needed, String what, String host);
     }
 
     /// Policy for pages that need no user even if others do. `openPages` are first parts of paths.
@@ -45,6 +47,19 @@ final class HttpAccess {
 
     /// Who is known: the cluster's users, and people who logged in elsewhere.
     record Known(Users users, Logins logins) {}
+
+    /// Open to every user who is known. Each of these routes checks the rights on the consumer group that it is about.
+    private static final Set<String> FOR_TEAMS = Set.of(
+            "/console",
+            "/login",
+            "/v1/console/access",
+            "/v1/console/consumer",
+            "/v1/console/dead-letters",
+            "/v1/console/send-again",
+            "/v1/console/body",
+            "/v1/console/reset-preview",
+            "/v1/console/reset",
+            "/v1/console/pause");
 
     private final AccessRule rule;
     /// Names the token's file to who is refused.
@@ -67,16 +82,48 @@ final class HttpAccess {
     void checkReading(ServerRequest request) {
         refuse(rule.refuseHost(RequestSource.of(request)));
         var path = request.path().path();
-        if (!policy.isOpen(path) && !logins.isOpen(path)) checkTrusted(request, Action.GET);
+        if (policy.isOpen(path) || logins.isOpen(path)) return;
+        boolean isForTeams = FOR_TEAMS.contains(path) || path.startsWith("/console/assets/");
+        checkTrusted(request, isForTeams ? OperatorAccess.KNOWN : OperatorAccess.toCluster(Action.GET));
+    }
+
+    /// Throws a `Problem` for a caller who may not look at the consumer group.
+    void checkReading(ServerRequest request, String group) {
+        if (!policy.isOpen(request.path().path()))
+            checkTrusted(request, OperatorAccess.toGroup(Action.GET, group, Action.GET, Action.SUB, Action.UPDATE));
+    }
+
+    /// Throws a `Problem` for a caller who is not known, whatever the mode.
+    void checkKnown(ServerRequest request) {
+        checkTrusted(request, OperatorAccess.KNOWN);
     }
 
     /// Throws a `Problem` for a caller who may not read messages.
     void checkMessages(ServerRequest request) {
-        checkTrusted(request, Action.UPDATE);
+        checkTrusted(request, OperatorAccess.toCluster(Action.UPDATE));
+    }
+
+    /// Throws a `Problem` for a caller who may not read and redrive the group's dead letters. Who may consume as the
+    /// group could read them as retries, too.
+    void checkDeadLetters(ServerRequest request, String group) {
+        checkTrusted(request, OperatorAccess.toGroup(Action.UPDATE, group, Action.SUB));
+    }
+
+    /// Throws a `Problem` for a caller who may not change the group, or move it in these topics.
+    void checkGroupChange(ServerRequest request, String group, Collection<String> topics) {
+        checkTrusted(
+                request,
+                OperatorAccess.toGroup(Action.UPDATE, group, Action.UPDATE).andTopics(topics, Action.UPDATE));
     }
 
     /// Throws a `Problem` for a caller who may change nothing, or does not ask as programs do.
     void checkChange(ServerRequest request) {
+        checkForm(request);
+        checkMessages(request);
+    }
+
+    /// Throws a `Problem` for a caller who does not ask as programs do.
+    void checkForm(ServerRequest request) {
         var source = RequestSource.of(request);
         refuse(rule.refuseHost(source));
         if (!isJson(request.headers().first(HeaderNames.CONTENT_TYPE).orElse("")))
@@ -86,11 +133,33 @@ final class HttpAccess {
                     "a change needs Content-Type: application/json",
                     "add the header and a JSON body");
         refuse(rule.refusePage(source));
-        checkTrusted(request, Action.UPDATE);
     }
 
-    private void checkTrusted(ServerRequest request, Action action) {
-        if (!isTrusted(request)) requireUser(request, action);
+    private void checkTrusted(ServerRequest request, OperatorAccess needed) {
+        if (!isTrusted(request)) requireUser(request, needed);
+    }
+
+    /// The name of a caller who was let in, for events and the audit. A name that was not proven is not used.
+    String callerOf(ServerRequest request) {
+        var authorization = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
+        if (rule.hasToken(authorization)) return "the node's token";
+        var host = request.remotePeer().host();
+        return Credentials.ofBasic(authorization)
+                .filter(given -> users.refusal(
+                                given, OperatorAccess.KNOWN, request.path().path(), host)
+                        .isEmpty())
+                .map(Credentials::user)
+                .or(() -> personOf(request).map(person -> "person:" + person.name()))
+                .orElse("a local caller");
+    }
+
+    /// Who has logged in at the provider, if anybody has.
+    Optional<Person> personOf(ServerRequest request) {
+        try {
+            return logins.person(request);
+        } catch (Problem _) {
+            return Optional.empty();
+        }
     }
 
     private boolean isTrusted(ServerRequest request) {
@@ -111,15 +180,15 @@ final class HttpAccess {
     }
 
     /// Throws a `Problem` unless the request has a user of the cluster who may do this to it, wherever it comes from.
-    void requireUser(ServerRequest request, Action action) {
+    void requireUser(ServerRequest request, OperatorAccess needed) {
         var authorization = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
         var given = Credentials.ofBasic(authorization);
         var what = request.prologue().method().text() + " " + request.path().path();
         var host = request.remotePeer().host();
         var why = given.isPresent()
-                ? users.refusal(given.get(), action, what, host)
+                ? users.refusal(given.get(), needed, what, host)
                 : users.refusal(
-                        logins.person(request).orElseThrow(() -> Problem.wantsToken(tokenFile)), action, what, host);
+                        logins.person(request).orElseThrow(() -> Problem.wantsToken(tokenFile)), needed, what, host);
         if (why.isPresent()) throw Problem.denied(why.get());
     }
 

@@ -19,7 +19,13 @@ final class LargeAnswers {
     /// `patience`: how long a request waits for its turn.
     LargeAnswers(Duration patience) {
         this.patience = patience;
-        limit(2, "/v1/console/messages", "/v1/console/dead-letters", "/v1/console/send-again");
+        limit(
+                2,
+                "/v1/console/messages",
+                "/v1/console/dead-letters",
+                "/v1/console/send-again",
+                "/v1/console/body",
+                "/v1/console/trace");
         limit(
                 4,
                 "/v1/backup/extent",
@@ -29,6 +35,7 @@ final class LargeAnswers {
                 "/v1/log/unserved");
         limit(2, "/v1/topics", "/v1/groups", "/v1/queues", "/v1/clients");
         limit(4, "/v1/console/topics", "/v1/console/traffic", "/v1/console/consumers", "/v1/console/consumer");
+        limit(4, "/v1/console/history", "/v1/console/users", "/v1/console/quotas", "/v1/console/reset-preview");
         limit(4, "/metrics");
     }
 

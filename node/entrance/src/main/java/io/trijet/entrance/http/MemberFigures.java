@@ -5,6 +5,7 @@ import io.trijet.api.answer.ConsolePages.BrokerName;
 import io.trijet.api.answer.ConsolePages.Copy;
 import io.trijet.api.answer.ConsolePages.Member;
 import io.trijet.api.answer.ConsolePages.Members;
+import io.trijet.api.answer.ConsolePages.StuckGroup;
 import io.trijet.broker.view.NodeView;
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.RequestCode;
@@ -40,13 +41,15 @@ final class MemberFigures {
     private record Question(NodeId member, String shard, ClusterQueries.Pending<KvTable> answer) {}
 
     /// `own` is how the node is that answers.
-    static Members page(ClusterQueries cluster, NodeView view, Health own) {
+    static Members page(ClusterQueries cluster, NodeView view, Health own, List<StuckGroup> stuck) {
         return new MemberFigures(cluster, view)
-                .page(Stream.concat(own.reasons().stream(), own.notes().stream())
-                        .toList());
+                .page(
+                        Stream.concat(own.reasons().stream(), own.notes().stream())
+                                .toList(),
+                        stuck);
     }
 
-    private Members page(List<String> warnings) {
+    private Members page(List<String> warnings, List<StuckGroup> stuck) {
         var replicas = new HashMap<String, ClusterQueries.Pending<List<JsonObject>>>();
         for (var shard : view.shards())
             shard.replication()
@@ -66,7 +69,8 @@ final class MemberFigures {
                 view.self().name(),
                 members().stream().map(this::member).toList(),
                 shards,
-                warnings);
+                warnings,
+                stuck);
     }
 
     /// All at once, then waits for each.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.http;
 
+import io.trijet.api.answer.MessagePage;
 import io.trijet.api.answer.MessagePage.BodyText;
 import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.protocol.message.StoredMessage;
@@ -9,8 +10,10 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /// Reads the beginning of a message's body for people. Pure.
 final class MessageText {
@@ -23,10 +26,21 @@ final class MessageText {
         long stored = message.body().byteSize();
         boolean isWhole = stored <= maxBytes;
         var bytes = message.body().asSlice(0, Math.min(stored, maxBytes)).toArray(ValueLayout.JAVA_BYTE);
-        if ((message.sysFlag() & MessageSysFlag.COMPRESSED) == 0) return text(bytes, stored, isWhole);
+        return compression(message)
+                .map(name -> new BodyText(HexFormat.of().formatHex(bytes), name, stored, isWhole))
+                .orElseGet(() -> text(bytes, stored, isWhole));
+    }
+
+    static MessagePage.StoredBody whole(StoredMessage message) {
+        return new MessagePage.StoredBody(
+                Base64.getEncoder().encodeToString(message.body().toArray(ValueLayout.JAVA_BYTE)),
+                compression(message));
+    }
+
+    private static Optional<String> compression(StoredMessage message) {
+        if ((message.sysFlag() & MessageSysFlag.COMPRESSED) == 0) return Optional.empty();
         int kind = (message.sysFlag() & MessageSysFlag.COMPRESSION_MASK) >> 8;
-        var name = kind < COMPRESSIONS.size() ? COMPRESSIONS.get(kind) : "compressed";
-        return new BodyText(HexFormat.of().formatHex(bytes), name, stored, isWhole);
+        return Optional.of(kind < COMPRESSIONS.size() ? COMPRESSIONS.get(kind) : "compressed");
     }
 
     private static BodyText text(byte[] bytes, long stored, boolean isWhole) {

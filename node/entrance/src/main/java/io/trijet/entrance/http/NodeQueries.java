@@ -14,8 +14,8 @@ import io.trijet.entrance.login.Person;
 import io.trijet.entrance.metrics.StoredTimes.Place;
 import io.trijet.environment.Lane;
 import io.trijet.environment.NodeId;
-import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.protocol.message.MessageCodec;
 import io.trijet.replication.PromoteOutcome;
 import io.trijet.replication.TransferOutcome;
@@ -234,18 +234,23 @@ public final class NodeQueries implements HttpAccess.Users {
     }
 
     @Override
-    public Optional<String> refusal(Credentials given, Action action, String what, String host) {
-        return known().refusal(given, action, what, host);
+    public Optional<String> refusal(Credentials given, OperatorAccess needed, String what, String host) {
+        return known().access().refusal(given, needed, what, host);
     }
 
     @Override
-    public Optional<String> refusal(Person person, Action action, String what, String host) {
-        return known().access().refusal(person.name(), person.roles(), action, what, host);
+    public Optional<String> refusal(Person person, OperatorAccess needed, String what, String host) {
+        return known().access().refusal(person.name(), person.roles(), needed, what, host);
     }
 
     /// Whether the cluster has a role that is called so.
     boolean isRole(String name) {
         return known().catalog().access().allRoles().contains(name);
+    }
+
+    /// Empty until clients are accepted.
+    Optional<BrokerNode> served() {
+        return node.get();
     }
 
     BrokerNode known() {

@@ -4,11 +4,13 @@ package io.trijet.entrance.http;
 import io.trijet.api.answer.ConsolePages.TopicConsumer;
 import io.trijet.api.answer.ConsolePages.TopicList;
 import io.trijet.api.answer.ConsolePages.TopicPage;
+import io.trijet.api.answer.ConsolePages.TopicProducer;
 import io.trijet.api.answer.ConsolePages.TopicQueue;
 import io.trijet.api.answer.NodeRows.TopicRow;
 import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.NodeView.ShardView;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.body.TopicProducers;
 import io.trijet.protocol.name.Names;
 import io.trijet.storage.index.QueueKey;
 import io.trijet.storage.index.QueueRange;
@@ -73,7 +75,8 @@ final class TopicPages {
     static TopicPage one(
             NodeView view,
             String name,
-            BiFunction<ShardView, String, Optional<SortedMap<QueueKey, QueueRange>>> rangesOf) {
+            BiFunction<ShardView, String, Optional<SortedMap<QueueKey, QueueRange>>> rangesOf,
+            List<MemberSurvey.Reply<TopicProducers>> producers) {
         var topic = view.topics().stream()
                 .filter(known -> known.name().equals(name))
                 .findFirst()
@@ -90,7 +93,30 @@ final class TopicPages {
                 volume = volume.plus(TopicVolume.of(shard, name, range.maxOffset() - range.minOffset()));
             }
         }
-        return new TopicPage(row(topic, volume), topic.attributes(), queues, consumers(view, name));
+        return new TopicPage(
+                row(topic, volume),
+                topic.attributes(),
+                queues,
+                consumers(view, name),
+                producers(producers),
+                MemberSurvey.missing(producers));
+    }
+
+    /// What all replicas have counted, whichever led meanwhile. The busiest first.
+    private static List<TopicProducer> producers(List<MemberSurvey.Reply<TopicProducers>> replies) {
+        var sums = new HashMap<List<String>, TopicProducer>();
+        for (var reply : replies)
+            for (var one : reply.answer().map(TopicProducers::producers).orElse(List.of()))
+                sums.merge(
+                        List.of(one.sender(), one.host()),
+                        new TopicProducer(one.sender(), one.host(), one.perSecond(), one.messages()),
+                        (a, b) -> new TopicProducer(
+                                a.sender(), a.host(), a.perSecond() + b.perSecond(), a.messages() + b.messages()));
+        return sums.values().stream()
+                .sorted(Comparator.comparingDouble(TopicProducer::perSecond)
+                        .thenComparingLong(TopicProducer::messages)
+                        .reversed())
+                .toList();
     }
 
     static TopicRow row(TopicConfig topic, TopicVolume volume) {
@@ -117,7 +143,7 @@ final class TopicPages {
     }
 
     /// Who has consumed the topic, and how much is left to read.
-    private static List<TopicConsumer> consumers(NodeView view, String topic) {
+    static List<TopicConsumer> consumers(NodeView view, String topic) {
         var lags = new TreeMap<String, Long>();
         for (var shard : view.shards())
             shard.forEachLag(lag -> {

@@ -75,7 +75,11 @@ public final class Clients implements AutoCloseable {
     }
 
     public DefaultMQProducer producer() throws MQClientException {
-        DefaultMQProducer producer = new DefaultMQProducer(unique("pg"), user);
+        return producer(unique("pg"));
+    }
+
+    public DefaultMQProducer producer(String group) throws MQClientException {
+        DefaultMQProducer producer = new DefaultMQProducer(group, user);
         prepare(producer, "producer");
         producer.setSendMsgTimeout(PATIENCE_MILLIS);
         producer.start();

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.api.answer;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// What happened, as one node has recorded it for the whole cluster: the answer of `GET /v1/console/history`. A sample
+/// stands for `stepMillis`; there is none for a time at which the node did not run. The newest events come first.
+public record HistoryPage(
+        String node,
+        long fromMillis,
+        long untilMillis,
+        long stepMillis,
+        List<ClusterSample> samples,
+        List<ClusterEvent> events,
+        boolean moreEvents) {
+    /// Messages a second that were stored and delivered, the time from append to commit, and the lag of all consumer
+    /// groups. Each is empty where it is not known.
+    public record ClusterSample(
+            long atMillis,
+            Optional<Double> inPerSecond,
+            Optional<Double> outPerSecond,
+            Optional<Double> p50Millis,
+            Optional<Double> p99Millis,
+            Optional<Long> lag) {}
+
+    /// `who` is empty unless somebody did it. `seenBy` are the nodes that noted it.
+    public record ClusterEvent(long atMillis, String kind, String text, String who, List<String> seenBy) {}
+
+    /// One sample for several, at the time of the last: the mean of the rates and medians, and the highest p99 and lag.
+    public static ClusterSample combined(List<ClusterSample> samples) {
+        return new ClusterSample(
+                samples.getLast().atMillis,
+                mean(samples, ClusterSample::inPerSecond),
+                mean(samples, ClusterSample::outPerSecond),
+                mean(samples, ClusterSample::p50Millis),
+                samples.stream().flatMap(sample -> sample.p99Millis.stream()).max(Comparator.naturalOrder()),
+                samples.stream().flatMap(sample -> sample.lag.stream()).max(Comparator.naturalOrder()));
+    }
+
+    private static Optional<Double> mean(
+            List<ClusterSample> samples, Function<ClusterSample, Optional<Double>> figure) {
+        var known = samples.stream()
+                .flatMap(sample -> figure.apply(sample).stream())
+                .mapToDouble(Double::doubleValue);
+        return known.average().stream().boxed().findFirst();
+    }
+}

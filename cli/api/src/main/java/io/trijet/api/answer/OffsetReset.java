@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.api.answer;
+
+import java.util.List;
+
+/// Where a reset puts a consumer group, queue by queue: the answer of `POST /v1/console/reset-preview`.
+public record OffsetReset(String consumer, List<QueueReset> queues) {
+    /// `group` is the broker name. The group's lag there falls by `skipped`, or grows by `repeated`.
+    public record QueueReset(String topic, String group, int queue, long from, long to, long skipped, long repeated) {}
+
+    /// The answer of `POST /v1/console/reset`.
+    public record ResetResult(int queues) {}
+
+    /// For one request, whose body has a limit.
+    public static final int MAX_QUEUES = 200;
+
+    public long skipped() {
+        return queues.stream().mapToLong(QueueReset::skipped).sum();
+    }
+
+    public long repeated() {
+        return queues.stream().mapToLong(QueueReset::repeated).sum();
+    }
+}

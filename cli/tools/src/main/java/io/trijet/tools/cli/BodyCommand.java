@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.api.answer.MessagePage;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `trijet message body`: the whole body of one message, as its producer gave it.
+@Command(
+        name = "body",
+        description = "Prints the whole body of a message, JSON with indentation, or saves its bytes to a file.")
+final class BodyCommand implements Callable<Integer> {
+    /// Of a body that is unpacked; clients compress messages of 4 MiB at most.
+    private static final int MAX_BYTES = 64 << 20;
+
+    @Mixin
+    private final NodesContext context = new NodesContext();
+
+    @Parameters(index = "0", paramLabel = "ID", description = "the id that 'message find' and 'message dead' show")
+    private String id = "";
+
+    @Option(
+            names = "--group",
+            paramLabel = "GROUP",
+            description = "it is a dead letter of this group: rights on the group are enough")
+    private Optional<String> group = Optional.empty();
+
+    @Option(names = "--save", paramLabel = "FILE", description = "write it to this file, which must not exist")
+    private Optional<Path> file = Optional.empty();
+
+    @Override
+    public Integer call() throws Failure, InterruptedException {
+        var query = new HashMap<>(Map.of("id", id));
+        group.ifPresent(name -> query.put("consumer", name));
+        var stored = ConsoleClient.get(context, "body", query, MessagePage.StoredBody.class);
+        var bytes = unpacked(stored);
+        if (file.isPresent()) return save(bytes, file.get());
+        var text = context.output.isJson() ? "" : text(bytes);
+        context.output.print(
+                new MessagePage.StoredBody(Base64.getEncoder().encodeToString(bytes), Optional.empty()),
+                () -> text + "\n");
+        return ExitCode.DONE;
+    }
+
+    private static byte[] unpacked(MessagePage.StoredBody stored) throws Failure {
+        return Base64.getDecoder().decode(stored.base64());
+    }
+
+    private int save(byte[] bytes, Path to) throws Failure {
+        try {
+            Files.write(to, bytes, StandardOpenOption.CREATE_NEW);
+        } catch (FileAlreadyExistsException e) {
+            throw new Failure(ExitCode.REFUSED, to + " exists", "name another file", e);
+        } catch (IOException e) {
+            throw new Failure(ExitCode.USAGE, to + " cannot be written: " + e, "name another file", e);
+        }
+        return context.done(
+                Map.of("saved", to.toString(), "bytes", bytes.length), bytes.length + " bytes saved to " + to);
+    }
+
+    private String text(byte[] bytes) throws Failure {
+        try {
+            return JsonLayout.indented(StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString());
+        } catch (CharacterCodingException e) {
+            throw new Failure(
+                    ExitCode.USAGE, "the body of " + id + " is no text", "write it to a file with --save FILE", e);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The routes below `/v1/console` of one node that answers: what its console shows and does, for commands.
+record ConsoleClient(HttpApi node) implements AutoCloseable {
+    private static final String PATH = "/v1/console/";
+    private static final Duration PATIENCE = Duration.ofSeconds(35);
+    private static final Duration QUICK = Duration.ofSeconds(3);
+
+    static ConsoleClient of(NodesContext context) throws Failure, InterruptedException {
+        var nodes = context.nodes();
+        try {
+            for (var node : nodes.all(nodes.lab()))
+                if (Nodes.status(node.http()).isPresent()) return new ConsoleClient(new HttpApi(node.http()));
+        } catch (Failure e) {
+            if (e.code() != ExitCode.REFUSED) throw e;
+            return ofTeam(context).orElseThrow(() -> e);
+        }
+        throw new Failure(ExitCode.UNREACHABLE, "no node answers", "trijet status shows why");
+    }
+
+    /// For a user who may not look at the cluster, and so cannot ask for its nodes.
+    private static Optional<ConsoleClient> ofTeam(NodesContext context) throws Failure, InterruptedException {
+        for (var url :
+                context.connections.nodes().stream().flatMap(List::stream).toList()) {
+            var node = new HttpApi(url);
+            try {
+                node.get(PATH + "access", QUICK);
+                return Optional.of(new ConsoleClient(node));
+            } catch (Failure _) {
+                node.close();
+            }
+        }
+        return Optional.empty();
+    }
+
+    <T> T get(String name, Map<String, String> query, Class<T> type) throws Failure, InterruptedException {
+        return node.get(path(name, query), type, PATIENCE);
+    }
+
+    <T> T post(String name, Object body, Class<T> type) throws Failure, InterruptedException {
+        return node.post(PATH + name, body, type, PATIENCE);
+    }
+
+    void post(String name, Object body) throws Failure, InterruptedException {
+        node.post(PATH + name, body, PATIENCE);
+    }
+
+    /// Asks one question.
+    static <T> T get(NodesContext context, String name, Map<String, String> query, Class<T> type)
+            throws Failure, InterruptedException {
+        try (var console = of(context)) {
+            return console.get(name, query, type);
+        }
+    }
+
+    private static String path(String name, Map<String, String> query) {
+        return query.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + URLEncoder.encode(entry.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&", PATH + name + "?", ""));
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+}

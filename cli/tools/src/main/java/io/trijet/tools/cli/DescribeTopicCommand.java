@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.api.answer.ConsolePages.TopicPage;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/// `trijet topic describe`: what a topic keeps, who sends to it, and who consumes it.
+@Command(
+        name = "describe",
+        description = "What a topic keeps, its producers with their rates, and its consumer groups.")
+final class DescribeTopicCommand implements Callable<Integer> {
+    @Mixin
+    private final NodesContext context = new NodesContext();
+
+    @Parameters(index = "0", paramLabel = "TOPIC")
+    private String topic = "";
+
+    @Override
+    public Integer call() throws Failure, InterruptedException {
+        var page = ConsoleClient.get(context, "topic", Map.of("name", topic), TopicPage.class);
+        context.output.print(page, () -> text(page));
+        return ExitCode.DONE;
+    }
+
+    private static String text(TopicPage page) {
+        var row = page.topic();
+        var text = new StringBuilder("topic " + row.topic() + ": " + row.messages() + " messages kept, "
+                + row.writeQueues() + " queues on each broker name\n");
+        page.attributes()
+                .forEach((name, value) ->
+                        text.append(name).append(" = ").append(value).append('\n'));
+        text.append('\n')
+                .append(
+                        page.producers().isEmpty()
+                                ? "nothing was sent to it in the last day, or since the nodes started\n"
+                                : CommandContext.table(
+                                        page.producers(),
+                                        List.of("PRODUCER", "HOST", "MESSAGES/S", "LAST DAY"),
+                                        (table, one) -> table.row(
+                                                one.sender(),
+                                                one.host(),
+                                                String.format(Locale.ROOT, "%.1f", one.perSecond()),
+                                                one.messages())));
+        if (!page.missing().isEmpty())
+            text.append("not counted, as they do not answer: ")
+                    .append(String.join(", ", page.missing()))
+                    .append('\n');
+        return text.append('\n')
+                .append(
+                        page.consumers().isEmpty()
+                                ? "no consumer group has an offset in it\n"
+                                : CommandContext.table(
+                                        page.consumers(),
+                                        List.of("CONSUMER GROUP", "LAG"),
+                                        (table, one) -> table.row(one.consumer(), one.lag())))
+                .toString();
+    }
+}

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.api.answer.AnswerJson;
+import java.io.StringWriter;
+import tools.jackson.core.JacksonException;
+
+/// Indents JSON for people. Numbers stay as they are written, and so does a key that comes twice. Pure.
+final class JsonLayout {
+    private JsonLayout() {}
+
+    /// Any other text is returned as it is.
+    static String indented(String text) {
+        if (!text.stripLeading().startsWith("{") && !text.stripLeading().startsWith("[")) return text;
+        var indented = new StringWriter();
+        try (var in = AnswerJson.MAPPER.createParser(text);
+                var out = AnswerJson.MAPPER.writerWithDefaultPrettyPrinter().createGenerator(indented)) {
+            while (in.nextToken() != null) {
+                if (in.currentToken().isNumeric()) out.writeNumber(in.getString());
+                else out.copyCurrentEvent(in);
+            }
+        } catch (JacksonException _) {
+            return text;
+        }
+        return indented.toString();
+    }
+}

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.api.answer.OffsetReset;
+import io.trijet.api.answer.OffsetReset.QueueReset;
+import io.trijet.protocol.text.Units;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Gatherers;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `trijet group reset`: shows what a reset skips or repeats, asks, and then sets exactly the offsets that it showed.
+@Command(
+        name = "reset",
+        description =
+                "Moves a group to the start, the end, a time or an offset, after a preview of what it skips or gets again. Its consumers may keep running.")
+final class ResetCommand implements Callable<Integer> {
+    @Mixin
+    private final NodesContext context = new NodesContext();
+
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
+    @Parameters(index = "0", paramLabel = "GROUP")
+    private String group = "";
+
+    @ArgGroup(multiplicity = "1")
+    private Target target = new Target();
+
+    @Option(names = "--topic", description = "only this topic (default: all that it consumes, without its retries)")
+    private Optional<String> topic = Optional.empty();
+
+    @Option(names = "--broker", paramLabel = "NAME", description = "only the queues of this broker name")
+    private Optional<String> broker = Optional.empty();
+
+    @Option(names = "--queue", paramLabel = "N", description = "only queues with this number")
+    private Optional<Integer> queue = Optional.empty();
+
+    @Option(names = "--dry-run", description = "only show the preview")
+    private boolean isDryRun;
+
+    /// Where the group is to go on.
+    static final class Target {
+        @Option(names = "--to-start", description = "the oldest message that is kept")
+        private boolean isStart;
+
+        @Option(names = "--to-end", description = "behind the newest message")
+        private boolean isEnd;
+
+        @Option(
+                names = "--to-time",
+                paramLabel = "TIME",
+                description = "the first message since then: 2026-01-31T12:00:00Z, or 30m for so long ago")
+        private Optional<String> time = Optional.empty();
+
+        @Option(names = "--to-offset", paramLabel = "N", description = "this offset in each queue")
+        private Optional<Long> offset = Optional.empty();
+
+        private Map<String, Object> fields() throws Failure {
+            if (offset.isPresent()) return Map.of("to", "offset", "offset", offset.get());
+            if (time.isPresent()) return Map.of("to", "time", "millis", millis(time.get()));
+            if (isStart == isEnd) throw new Failure(ExitCode.USAGE, "no target is given", "trijet group reset --help");
+            return Map.of("to", isStart ? "start" : "end");
+        }
+
+        private static long millis(String text) throws Failure {
+            try {
+                return text.contains("T")
+                        ? OffsetDateTime.parse(text).toInstant().toEpochMilli()
+                        : System.currentTimeMillis() - Units.duration(text).toMillis();
+            } catch (DateTimeParseException | IllegalArgumentException e) {
+                throw new Failure(
+                        ExitCode.USAGE,
+                        "--to-time " + text + " is no time",
+                        "for example 2026-01-31T12:00:00Z, or 30m",
+                        e);
+            }
+        }
+    }
+
+    @Override
+    public Integer call() throws Failure, InterruptedException {
+        var question = new HashMap<>(target.fields());
+        question.put("consumer", group);
+        topic.ifPresent(name -> question.put("topic", name));
+        broker.ifPresent(name -> question.put("group", name));
+        queue.ifPresent(number -> question.put("queue", number));
+        try (var console = ConsoleClient.of(context)) {
+            var plan = console.post("reset-preview", question, OffsetReset.class);
+            context.output.print(plan, () -> text(plan));
+            if (isDryRun) return ExitCode.DONE;
+            confirm(plan);
+            for (var part : plan.queues().stream()
+                    .gather(Gatherers.windowFixed(OffsetReset.MAX_QUEUES))
+                    .toList())
+                console.post(
+                        "reset",
+                        Map.of(
+                                "consumer",
+                                group,
+                                "queues",
+                                part.stream().map(ResetCommand::move).toList()));
+        }
+        context.output.tell("group " + group + " is reset; a consumer that runs follows within half a minute");
+        return ExitCode.DONE;
+    }
+
+    private static Map<String, Object> move(QueueReset reset) {
+        return Map.of("topic", reset.topic(), "group", reset.group(), "queue", reset.queue(), "to", reset.to());
+    }
+
+    private void confirm(OffsetReset plan) throws Failure {
+        var warnings = new ArrayList<String>();
+        if (plan.skipped() > 0) warnings.add("group " + group + " will never get " + plan.skipped() + " messages");
+        if (plan.repeated() > 0) warnings.add("group " + group + " will get " + plan.repeated() + " messages again");
+        if (!warnings.isEmpty() && !confirmation.isAvailable())
+            throw new Failure(ExitCode.REFUSED, "nothing was changed", "--yes confirms the preview");
+        confirmation.ask(warnings, context.output::tell);
+    }
+
+    private static String text(OffsetReset plan) {
+        var table = CommandContext.table(
+                plan.queues(),
+                List.of("TOPIC", "BROKER", "QUEUE", "FROM", "TO", "SKIPPED", "REPEATED"),
+                (rows, row) -> rows.row(
+                        row.topic(), row.group(), row.queue(), row.from(), row.to(), row.skipped(), row.repeated()));
+        return table + "in all: " + plan.skipped() + " skipped, " + plan.repeated() + " repeated\n";
+    }
+}

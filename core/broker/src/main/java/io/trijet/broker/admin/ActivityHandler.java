@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.broker.admin;
+
+import io.trijet.broker.feature.Feature;
+import io.trijet.protocol.AdminRequest;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.body.GroupActivity;
+import io.trijet.protocol.body.JsonBody;
+import io.trijet.protocol.body.NodeActivity;
+import io.trijet.protocol.body.ShardTotals;
+import io.trijet.shard.ShardContext;
+import io.trijet.shard.activity.Backlogs;
+import io.trijet.shard.activity.EventLog;
+import io.trijet.shard.append.Appender;
+import io.trijet.shard.client.SharedMemberships;
+import io.trijet.shard.quota.Excesses;
+import io.trijet.shard.request.Exchange;
+import io.trijet.shard.request.RequestHandlers;
+import io.trijet.shard.state.StateMachine;
+import io.trijet.shard.statistics.TrafficCounters;
+import io.trijet.shard.topic.BrokerTopics;
+import io.trijet.storage.index.QueueKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/// Answers the consoles of all members: what this replica has counted and seen. Owned by the shard's lane; changes
+/// nothing.
+public final class ActivityHandler implements Feature {
+    /// What is known of this replica.
+    public record Replica(TrafficCounters traffic, Appender appender, StateMachine machine, BrokerTopics topics) {}
+
+    /// What is known of the node as a whole.
+    public record Shared(EventLog events, Backlogs backlogs, Excesses excesses, SharedMemberships memberships) {}
+
+    private final ShardContext context;
+    private final Replica replica;
+    private final Shared node;
+    /// Not the node's: a replica may be opened anew.
+    private final long startedMillis;
+
+    public ActivityHandler(ShardContext context, Replica replica, Shared node) {
+        this.context = context;
+        this.replica = replica;
+        this.node = node;
+        startedMillis = context.clock().wallMillis();
+    }
+
+    @Override
+    public void install(RequestHandlers handlers) {
+        handlers.on(AdminRequest.DescribeNodeActivity.class, (request, exchange) -> answer(ofNode(request), exchange));
+        handlers.on(AdminRequest.DescribeShardTotals.class, (_, exchange) -> answer(totals(), exchange));
+        handlers.on(
+                AdminRequest.DescribeGroupActivity.class,
+                (request, exchange) -> answer(ofGroup(request.group()), exchange));
+        handlers.on(
+                AdminRequest.ProducersOfTopic.class,
+                (request, exchange) -> answer(replica.traffic.statistics().producersOf(request.topic()), exchange));
+    }
+
+    private static void answer(JsonBody body, Exchange exchange) {
+        exchange.answer(Response.ok(body.encode()));
+    }
+
+    private NodeActivity ofNode(AdminRequest.DescribeNodeActivity request) {
+        var events = node.events;
+        long after = request.startedMillis() == events.startedMillis() ? request.after() : 0;
+        return new NodeActivity(
+                events.startedMillis(),
+                request.after() < 0 ? List.of() : events.after(after),
+                node.excesses.recent(context.clock().nanos()));
+    }
+
+    private ShardTotals totals() {
+        var backlog = node.backlogs.of(context.name());
+        return new ShardTotals(
+                startedMillis,
+                replica.traffic.in().total(),
+                replica.traffic.out().total(),
+                replica.appender.safeTimes().counts(),
+                backlog.lag(),
+                backlog.longest());
+    }
+
+    private GroupActivity ofGroup(String group) {
+        var names = new TreeSet<>(node.memberships.subscriptions(group).keySet());
+        for (var queue : replica.machine.state().offsetsOf(group).keySet()) names.add(queue.topic());
+        var statistics = replica.traffic.statistics();
+        var queues = new ArrayList<GroupActivity.Queue>();
+        double sent = 0;
+        double delivered = 0;
+        for (var name : names) {
+            var topic = replica.topics.find(name);
+            if (topic == null) continue;
+            sent += statistics.putPerSecond(name);
+            delivered += statistics.gotPerSecond(group, name);
+            for (int id = 0; id < topic.readQueues(); id++) queues.add(ofQueue(group, new QueueKey(name, id)));
+        }
+        return new GroupActivity(sent, delivered, queues);
+    }
+
+    private GroupActivity.Queue ofQueue(String group, QueueKey queue) {
+        var state = replica.machine.state();
+        var reader = replica.traffic.readers().of(group, queue);
+        var counted = node.backlogs
+                .of(context.name())
+                .standing()
+                .getOrDefault(group, Map.of())
+                .get(queue);
+        long offset = state.offset(group, queue).orElse(-1);
+        return new GroupActivity.Queue(
+                queue.topic(),
+                queue.queueId(),
+                reader.map(known -> known.address().toString()).orElse(""),
+                reader.map(known -> (context.clock().nanos() - known.nanos()) / 1_000_000)
+                        .orElse(0L),
+                Objects.requireNonNullElse(state.lockOwner(group, queue), ""),
+                counted != null && counted.queueOffset() == offset ? counted.millis() : 0);
+    }
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol.access;
+
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a request over HTTP needs: `onCluster`, or else all of `instead`, if there is such a way. An empty list lets in
+/// everybody who is known.
+public record OperatorAccess(Action onCluster, Optional<List<RequiredAccess.ToResource>> instead) {
+    public static final OperatorAccess KNOWN = new OperatorAccess(Action.GET, Optional.of(List.of()));
+
+    public static OperatorAccess toCluster(Action action) {
+        return new OperatorAccess(action, Optional.empty());
+    }
+
+    /// `onCluster`, or one of `onGroup` on the consumer group.
+    public static OperatorAccess toGroup(Action onCluster, String group, Action... onGroup) {
+        var ofGroup = new RequiredAccess.ToResource(
+                new Resource(Resource.Type.GROUP, group), EnumSet.copyOf(List.of(onGroup)));
+        return new OperatorAccess(onCluster, Optional.of(List.of(ofGroup)));
+    }
+
+    /// Who has no rights on the cluster needs this on these topics, too.
+    public OperatorAccess andTopics(Collection<String> topics, Action action) {
+        var ofTopics = topics.stream()
+                .map(topic -> new RequiredAccess.ToResource(Resource.ofTopic(topic), EnumSet.of(action)));
+        return new OperatorAccess(
+                onCluster,
+                Optional.of(
+                        Stream.concat(instead.orElseThrow().stream(), ofTopics).toList()));
+    }
+}

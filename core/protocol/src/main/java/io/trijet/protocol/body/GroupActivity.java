@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol.body;
+
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.json.JsonValue;
+import java.util.List;
+
+/// What one replica of a broker name knows of a consumer group besides its offsets. The rates are messages per second
+/// of the last minute: sent to the group's topics, and delivered to it.
+public record GroupActivity(double sentPerSecond, double deliveredPerSecond, List<Queue> queues) implements JsonBody {
+    /// `reader` is the address that pulled last, so long ago; `lockOwner` the client that consumes it in order. Each
+    /// may be empty. `standsMillis` is how long the group's offset has not moved although messages wait.
+    public record Queue(
+            String topic, int queueId, String reader, long readMillisAgo, String lockOwner, long standsMillis) {
+        private static Queue fromJson(JsonValue value) {
+            var queue = JsonObject.asObject("a queue", value);
+            return new Queue(
+                    queue.requiredText("topic"),
+                    queue.integer("queueId", 0),
+                    queue.text("reader", ""),
+                    queue.number("readMillisAgo", 0),
+                    queue.text("lockOwner", ""),
+                    queue.number("standsMillis", 0));
+        }
+
+        private JsonObject toJson() {
+            return JsonObject.builder()
+                    .put("topic", topic)
+                    .put("queueId", queueId)
+                    .put("reader", reader)
+                    .put("readMillisAgo", readMillisAgo)
+                    .put("lockOwner", lockOwner)
+                    .put("standsMillis", standsMillis)
+                    .build();
+        }
+    }
+
+    public GroupActivity {
+        queues = List.copyOf(queues);
+    }
+
+    public static GroupActivity fromJson(JsonValue value) {
+        var object = JsonObject.asObject("a group's activity", value);
+        return new GroupActivity(
+                object.decimal("sentPerSecond", 0),
+                object.decimal("deliveredPerSecond", 0),
+                object.list("queues", Queue::fromJson));
+    }
+
+    @Override
+    public JsonObject toJson() {
+        return JsonObject.builder()
+                .put("sentPerSecond", sentPerSecond)
+                .put("deliveredPerSecond", deliveredPerSecond)
+                .put("queues", queues, Queue::toJson)
+                .build();
+    }
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol.body;
+
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.json.JsonValue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// What one replica of a broker name has counted since `startedMillis`.
+///
+/// `commitCounts` is a histogram of the time from append to commit, by the upper bounds of its classes in microseconds.
+/// `lag` is that of all consumer groups, or -1 if it is not known. `standing` has the groups whose offsets have stood
+/// longest although messages wait, with that time in milliseconds.
+public record ShardTotals(
+        long startedMillis,
+        long messagesIn,
+        long messagesOut,
+        SortedMap<Long, Long> commitCounts,
+        long lag,
+        SortedMap<String, Long> standing)
+        implements JsonBody {
+    public static ShardTotals fromJson(JsonValue value) {
+        var object = JsonObject.asObject("totals", value);
+        var commits = new TreeMap<Long, Long>();
+        for (var each : object.objects("commits")) commits.put(each.number("belowMicros", 0), each.number("count", 0));
+        var standing = new TreeMap<String, Long>();
+        for (var each : object.objects("standing")) standing.put(each.requiredText("group"), each.number("millis", 0));
+        return new ShardTotals(
+                object.number("startedMillis", 0),
+                object.number("messagesIn", 0),
+                object.number("messagesOut", 0),
+                commits,
+                object.number("lag", -1),
+                standing);
+    }
+
+    @Override
+    public JsonObject toJson() {
+        return JsonObject.builder()
+                .put("startedMillis", startedMillis)
+                .put("messagesIn", messagesIn)
+                .put("messagesOut", messagesOut)
+                .put(
+                        "commits",
+                        commitCounts.entrySet(),
+                        each -> JsonObject.builder()
+                                .put("belowMicros", each.getKey())
+                                .put("count", each.getValue())
+                                .build())
+                .put("lag", lag)
+                .put(
+                        "standing",
+                        standing.entrySet(),
+                        each -> JsonObject.builder()
+                                .put("group", each.getKey())
+                                .put("millis", each.getValue())
+                                .build())
+                .build();
+    }
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol.name;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// The version of a RocketMQ client as requests number it (RocketMQ: `MQVersion`). From 4.0.0 on, each release with
+/// single digits has two numbers: one for its snapshot, and the next for itself. Pure.
+public final class ClientVersion {
+    /// Of a client that does not say.
+    public static final int UNKNOWN = 0;
+
+    private static final int FIRST_NUMBER = 212;
+    private static final int FIRST_RELEASE = 400;
+    private static final int LAST_RELEASE = 999;
+    private static final Pattern RELEASE = Pattern.compile("v?([4-9])\\.([0-9])\\.([0-9])(?![0-9])");
+
+    private ClientVersion() {}
+
+    /// Such as `5.3.1`; empty if the number stands for no release from 4.0.0 on.
+    public static Optional<String> release(int number) {
+        int release = FIRST_RELEASE + Math.floorDiv(number - FIRST_NUMBER, 2);
+        if (release < FIRST_RELEASE || release > LAST_RELEASE) return Optional.empty();
+        return Optional.of(release / 100 + "." + release / 10 % 10 + "." + release % 10);
+    }
+
+    /// `UNKNOWN` for a text that has no number.
+    public static int number(String release) {
+        var digits = RELEASE.matcher(release);
+        if (!digits.lookingAt()) return UNKNOWN;
+        return FIRST_NUMBER
+                + 1
+                + 2 * (Integer.parseInt(digits.group(1) + digits.group(2) + digits.group(3)) - FIRST_RELEASE);
+    }
+}

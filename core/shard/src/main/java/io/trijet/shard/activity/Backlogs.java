@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.activity;
+
+import io.trijet.storage.index.QueueKey;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+
+/// What the consumer groups have yet to consume on each replica of this node, as it was last counted. Counting takes
+/// time for each offset, so it is done off the lanes, from the node's view. Any thread.
+public final class Backlogs {
+    /// The group has been at `queueOffset` for so long, although messages wait there.
+    public record Standstill(long queueOffset, long millis) {}
+
+    /// `lag` is the sum of all groups, or -1. `standing` is by group; `longest` has a few of these groups, each with
+    /// the time of its longest standstill.
+    public record Backlog(long lag, Map<String, Map<QueueKey, Standstill>> standing, SortedMap<String, Long> longest) {
+        private static final Backlog UNKNOWN = new Backlog(-1, Map.of(), Collections.emptySortedMap());
+    }
+
+    private volatile Map<String, Backlog> byShard = Map.of();
+
+    public void publish(Map<String, Backlog> counted) {
+        byShard = Map.copyOf(counted);
+    }
+
+    public Backlog of(String shard) {
+        return byShard.getOrDefault(shard, Backlog.UNKNOWN);
+    }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.activity;
+
+import io.trijet.environment.Clock;
+import io.trijet.protocol.body.NodeActivity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// The last events that this node has seen since it started, for operators. Any thread.
+public final class EventLog {
+    static final int MAX_EVENTS = 500;
+    static final int MAX_CHARS = 500;
+
+    /// What an event is about.
+    public enum Kind {
+        LEADER,
+        NODE,
+        SETTING,
+        TOPIC,
+        GROUP,
+        ACCESS,
+        COMMAND
+    }
+
+    private final Clock clock;
+    private final long startedMillis;
+    private final AtomicReference<List<NodeActivity.Event>> events = new AtomicReference<>(List.of());
+
+    public EventLog(Clock clock) {
+        this.clock = clock;
+        startedMillis = clock.wallMillis();
+    }
+
+    public long startedMillis() {
+        return startedMillis;
+    }
+
+    /// `who` has done it just now.
+    public void add(Kind kind, String text, String who) {
+        add(clock.wallMillis(), kind, text, who);
+    }
+
+    /// `who` is empty for what nobody did.
+    public void add(long atMillis, Kind kind, String text, String who) {
+        events.updateAndGet(before -> {
+            long number = before.isEmpty() ? 1 : before.getLast().number() + 1;
+            var after = new ArrayList<>(before.subList(before.size() < MAX_EVENTS ? 0 : 1, before.size()));
+            after.add(new NodeActivity.Event(
+                    number, atMillis, kind.name().toLowerCase(Locale.ROOT), cut(text), cut(who)));
+            return after;
+        });
+    }
+
+    private static String cut(String text) {
+        return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS - 3) + "...";
+    }
+
+    /// Those with a higher number, the oldest first.
+    public List<NodeActivity.Event> after(long number) {
+        return Objects.requireNonNull(events.get()).stream()
+                .filter(event -> event.number() > number)
+                .toList();
+    }
+}

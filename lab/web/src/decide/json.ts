@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+
+const TOKEN = /"(?:[^"\\]|\\.)*"|[{[]\s*[}\]]|[{}[\],:]|[^\s"{}[\],:]+/g;
+/** Deeper levels are not indented further: a short text must not become a huge one. */
+const DEEPEST = 20;
+
+/** JSON with indentation, or null for any other text. Numbers stay as written: parsing would round a long id. */
+export function indented(text: string): string | null {
+  if (!/^\s*[{[]/.test(text) || !isJson(text)) return null;
+  let depth = 0;
+  const line = (): string => `\n${'  '.repeat(Math.min(depth, DEEPEST))}`;
+  return (text.match(TOKEN) ?? [])
+    .map((token) => {
+      if (token === '{' || token === '[') return (depth++, token + line());
+      if (token === '}' || token === ']') return (depth--, line() + token);
+      return token === ',' ? token + line() : token === ':' ? ': ' : token;
+    })
+    .join('');
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.history;
+
+import io.trijet.api.answer.HistoryPage;
+import io.trijet.api.answer.HistoryPage.ClusterEvent;
+import io.trijet.api.answer.HistoryPage.ClusterSample;
+import io.trijet.protocol.body.NodeActivity;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The cluster's samples of the last day and its last events, as this node has collected them from all members. One
+/// thread adds; any may read.
+public final class ClusterHistory {
+    public static final Duration STEP = Duration.ofSeconds(10);
+    public static final Duration LONGEST = Duration.ofDays(1);
+    static final int MAX_EVENTS = 3_000;
+    static final int MAX_SHOWN_EVENTS = 500;
+    static final int MAX_POINTS = 360;
+    /// Events that read the same are one if they lie so close: seen by several nodes, or done on several broker names.
+    private static final long SAME_WITHIN_MILLIS = 5_000;
+
+    /// An event with its origin: the node, the start of its process, and the event's number there.
+    record Noted(String node, long startedMillis, long number, long atMillis, String kind, String text, String who) {}
+
+    /// The last event that is known of a node.
+    public record Cursor(long startedMillis, long number) {}
+
+    private final HistoryFile<ClusterSample> samples;
+    private final HistoryFile<Noted> events;
+    private final Map<String, Cursor> cursors = new HashMap<>();
+
+    /// `data` is the node's data directory.
+    public ClusterHistory(Path data) {
+        samples = new HistoryFile<>(
+                data.resolve("history-samples.jsonl"), ClusterSample.class, (int) LONGEST.dividedBy(STEP));
+        events = new HistoryFile<>(data.resolve("history-events.jsonl"), Noted.class, MAX_EVENTS);
+        events.entries().forEach(this::advance);
+    }
+
+    private void advance(Noted event) {
+        cursors.put(event.node, new Cursor(event.startedMillis, event.number));
+    }
+
+    public Cursor cursorOf(String node) {
+        return cursors.getOrDefault(node, new Cursor(0, 0));
+    }
+
+    public void add(ClusterSample sample) {
+        samples.add(List.of(sample));
+    }
+
+    /// The node's events behind its cursor.
+    public void add(String node, NodeActivity activity) {
+        var added = activity.events().stream()
+                .map(event -> new Noted(
+                        node,
+                        activity.startedMillis(),
+                        event.number(),
+                        event.atMillis(),
+                        event.kind(),
+                        event.text(),
+                        event.who()))
+                .toList();
+        added.forEach(this::advance);
+        events.add(added);
+    }
+
+    /// Of the time `span` before `nowMillis`. Samples reach back a day at most, events as far as there are any.
+    public HistoryPage page(String node, Duration span, long nowMillis) {
+        long fromMillis = nowMillis - span.toMillis();
+        long stepMillis = STEP.toMillis()
+                * Math.max(
+                        1, Math.ceilDiv(Math.min(span.toMillis(), LONGEST.toMillis()), STEP.toMillis() * MAX_POINTS));
+        var steps = samples.entries().stream()
+                .filter(sample -> sample.atMillis() >= fromMillis && sample.atMillis() <= nowMillis)
+                .collect(Collectors.groupingBy(
+                        sample -> sample.atMillis() / stepMillis, TreeMap::new, Collectors.toList()));
+        var merged = merged(fromMillis).reversed();
+        return new HistoryPage(
+                node,
+                fromMillis,
+                nowMillis,
+                stepMillis,
+                steps.values().stream().map(HistoryPage::combined).toList(),
+                List.copyOf(merged.subList(0, Math.min(MAX_SHOWN_EVENTS, merged.size()))),
+                merged.size() > MAX_SHOWN_EVENTS);
+    }
+
+    /// The oldest first. An event is not merged with an earlier one across another of the same node: "down, up, down"
+    /// stays.
+    private List<ClusterEvent> merged(long fromMillis) {
+        var merged = new ArrayList<ClusterEvent>();
+        var found = events.entries().stream()
+                .filter(event -> event.atMillis >= fromMillis)
+                .sorted(Comparator.comparingLong(Noted::atMillis))
+                .toList();
+        for (var event : found) {
+            int same = indexOfSame(event, merged);
+            if (same < 0)
+                merged.add(new ClusterEvent(event.atMillis, event.kind, event.text, event.who, List.of(event.node)));
+            else merged.set(same, alsoSeenBy(event.node, merged.get(same)));
+        }
+        return merged;
+    }
+
+    private static int indexOfSame(Noted event, List<ClusterEvent> merged) {
+        for (int i = merged.size() - 1; i >= 0; i--) {
+            var other = merged.get(i);
+            if (event.atMillis - other.atMillis() > SAME_WITHIN_MILLIS) break;
+            if (other.text().equals(event.text) && other.who().equals(event.who)) return i;
+            if (other.kind().equals(event.kind) && other.seenBy().contains(event.node)) break;
+        }
+        return -1;
+    }
+
+    private static ClusterEvent alsoSeenBy(String node, ClusterEvent event) {
+        var nodes = Stream.concat(event.seenBy().stream(), Stream.of(node))
+                .distinct()
+                .sorted()
+                .toList();
+        return new ClusterEvent(event.atMillis(), event.kind(), event.text(), event.who(), nodes);
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.history;
+
+import io.trijet.environment.NodeId;
+import io.trijet.replication.LeadershipChange;
+import io.trijet.replication.MemberHealth;
+import io.trijet.replication.ReplicationView;
+import io.trijet.shard.activity.EventLog;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Notes as events what changes between two views of this node: leaders, and members that go and come. Used by one
+/// thread.
+public final class MemberWatch {
+    private final EventLog events;
+    private final Map<String, List<LeadershipChange>> changes = new HashMap<>();
+    private Map<NodeId, Boolean> areUp = Map.of();
+
+    public MemberWatch(EventLog events) {
+        this.events = events;
+    }
+
+    /// `first` is the replication of the first broker name, which every member keeps.
+    public void members(ReplicationView first, long nowMillis) {
+        var now = new HashMap<NodeId, Boolean>();
+        for (var member : first.replicas()) {
+            var was = areUp.get(member.node());
+            boolean isUp = member.state() == MemberHealth.State.SUSPECT
+                    ? was == null || was
+                    : member.state() == MemberHealth.State.ALIVE;
+            now.put(member.node(), isUp);
+            if (was == null && !areUp.isEmpty()) note(nowMillis, member.node(), "has joined the cluster");
+            else if (was != null && was && !isUp)
+                note(nowMillis - member.silentMillis(), member.node(), "does not answer");
+            else if (was != null && !was && isUp) note(nowMillis, member.node(), "answers again");
+        }
+        for (var node : areUp.keySet()) if (!now.containsKey(node)) note(nowMillis, node, "has left the cluster");
+        areUp = now;
+    }
+
+    private void note(long atMillis, NodeId node, String what) {
+        events.add(atMillis, EventLog.Kind.NODE, node.name() + " " + what, "");
+    }
+
+    public void leaders(ReplicationView shard) {
+        var before = changes.getOrDefault(shard.shard(), List.of());
+        changes.put(shard.shard(), shard.changes());
+        for (var change : shard.changes())
+            if (!before.contains(change))
+                text(change, shard, before.isEmpty())
+                        .ifPresent(text -> events.add(change.wallMillis(), EventLog.Kind.LEADER, text, ""));
+    }
+
+    /// A node that starts knows no leader, although there may be one.
+    private static Optional<String> text(LeadershipChange change, ReplicationView shard, boolean isStart) {
+        var whom = change.whom().map(NodeId::name).orElse("nobody");
+        return switch (change.kind()) {
+            case LEADS, FOLLOWS -> Optional.of(whom + " leads " + shard.shard() + " in term " + change.term());
+            case HANDED_OVER ->
+                Optional.of(shard.self().name() + " has transferred the lead of " + shard.shard()
+                        + (change.why().isEmpty() ? "" : ": " + change.why()));
+            case LEADERLESS -> isStart ? Optional.empty() : Optional.of(shard.shard() + " has no leader");
+            case VOTED, SAFE -> Optional.empty();
+        };
+    }
+}

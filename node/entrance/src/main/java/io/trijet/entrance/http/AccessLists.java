@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.AccessPages.PolicyRow;
+import io.trijet.api.answer.AccessPages.QuotaList;
+import io.trijet.api.answer.AccessPages.QuotaRow;
+import io.trijet.api.answer.AccessPages.ThrottledRow;
+import io.trijet.api.answer.AccessPages.UserList;
+import io.trijet.api.answer.AccessPages.UserRow;
+import io.trijet.protocol.access.Acl;
+import io.trijet.protocol.access.Action;
+import io.trijet.protocol.access.PolicyEntry;
+import io.trijet.protocol.access.RoleName;
+import io.trijet.protocol.body.NodeActivity;
+import io.trijet.protocol.name.QuotaKind;
+import io.trijet.shard.config.AccessMode;
+import io.trijet.shard.state.AccessTable;
+import io.trijet.shard.state.SettingsTable;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Users, policies and quotas for people. Nothing here has a secret. Pure.
+final class AccessLists {
+    private AccessLists() {}
+
+    static UserList users(AccessTable table, AccessMode mode) {
+        return new UserList(
+                mode.name().toLowerCase(Locale.ROOT),
+                table.users().stream()
+                        .map(user ->
+                                new UserRow(user.name(), user.isSuper(), user.isEnabled(), table.roles(user.name())))
+                        .toList(),
+                table.acls().stream().flatMap(AccessLists::policies).toList());
+    }
+
+    private static Stream<PolicyRow> policies(Acl acl) {
+        var subject = RoleName.isRole(acl.user()) ? "role " + RoleName.of(acl.user()) : acl.user();
+        return Stream.concat(
+                acl.custom().stream().map(entry -> policy(subject, entry, "")),
+                acl.defaults().stream().map(entry -> policy(subject, entry, " by default")));
+    }
+
+    private static PolicyRow policy(String subject, PolicyEntry entry, String when) {
+        return new PolicyRow(
+                subject,
+                entry.resource().toString(),
+                entry.decision() + when,
+                entry.actions().stream().map(Action::text).toList(),
+                entry.sources().stream().map(String::valueOf).toList());
+    }
+
+    static QuotaList quotas(SettingsTable settings, List<MemberSurvey.Reply<NodeActivity>> nodes) {
+        var quotas = settings.scopes().stream()
+                .map(scope -> new QuotaRow(scope, limits(settings.of(scope))))
+                .filter(row -> !row.limits().isEmpty())
+                .toList();
+        var throttled = new TreeMap<String, ThrottledRow>();
+        for (var reply : nodes)
+            for (var one : reply.answer().map(NodeActivity::throttled).orElse(List.of()))
+                throttled.merge(
+                        one.who() + " " + one.quota(),
+                        new ThrottledRow(one.who(), one.quota(), one.limit(), one.groups()),
+                        AccessLists::both);
+        return new QuotaList(quotas, List.copyOf(throttled.values()), MemberSurvey.missing(nodes));
+    }
+
+    private static ThrottledRow both(ThrottledRow one, ThrottledRow other) {
+        return new ThrottledRow(
+                one.who(),
+                one.quota(),
+                one.limit(),
+                Stream.concat(one.consumers().stream(), other.consumers().stream())
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    /// The quotas among the settings of one scope, by their names on the command line.
+    static SortedMap<String, String> limits(Map<String, String> settings) {
+        var limits = new TreeMap<String, String>();
+        settings.forEach((key, value) -> QuotaKind.ofKey(key).ifPresent(kind -> limits.put(kind.option(), value)));
+        return limits;
+    }
+}

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static io.trijet.entrance.http.HttpAnswers.send;
+
+import io.helidon.webserver.http.HttpRouting;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import io.trijet.api.answer.OffsetReset;
+import io.trijet.entrance.http.ResetPlanner.Target;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.Frame;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.MessageQueue;
+import io.trijet.protocol.json.JsonObject;
+import io.trijet.shard.activity.EventLog;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/// The routes that reset, pause and resume a consumer group. They need `Update` on the cluster, or on the group and,
+/// for a reset, its topics: as RocketMQ's own requests do.
+///
+/// A reset has two steps. The preview names an offset for each queue, and the reset sets exactly these: it never skips
+/// a message that came after the operator has looked, and may be repeated.
+final class GroupRoutes {
+    private static final String CONSUMER = "consumer";
+
+    private final NodeQueries node;
+    private final ClusterQueries cluster;
+    private final HttpAccess access;
+
+    GroupRoutes(NodeQueries node, HttpAccess access) {
+        this.node = node;
+        this.access = access;
+        cluster = new ClusterQueries(node);
+    }
+
+    void routes(HttpRouting.Builder routing) {
+        routing.post("/v1/console/reset-preview", this::preview)
+                .post("/v1/console/reset", this::reset)
+                .post("/v1/console/pause", this::pause);
+    }
+
+    /// The group of a request, once the caller may change it.
+    private String group(ServerRequest request, JsonNode body, Collection<String> topics) {
+        var group = text(body, CONSUMER)
+                .orElseThrow(() -> Problem.wrongParameter("consumer is missing", "name the consumer group"));
+        access.checkGroupChange(request, group, topics);
+        ConsumerGroups.require(node.requiredView(), group);
+        return group;
+    }
+
+    private static Optional<String> text(JsonNode body, String field) {
+        return Optional.of(body.path(field).asString("")).filter(text -> !text.isEmpty());
+    }
+
+    private static long number(JsonNode body, String field) {
+        var value = body.path(field);
+        if (!value.isIntegralNumber() || !value.canConvertToLong() || value.longValue() < 0)
+            throw Problem.wrongParameter(
+                    field + " is " + (value.isMissingNode() ? "missing" : value), "give a whole number from 0 on");
+        return value.longValue();
+    }
+
+    private static int queueId(JsonNode body) {
+        return (int) Math.min(Integer.MAX_VALUE, number(body, "queue"));
+    }
+
+    private void preview(ServerRequest request, ServerResponse response) {
+        var body = ControlChanges.uncheckedBody(access, request);
+        ControlChanges.requireKnown(body, CONSUMER, "topic", "group", "queue", "to", "millis", "offset");
+        var topic = text(body, "topic");
+        var group = group(request, body, topic.stream().toList());
+        rejectBroadcasting(group);
+        var queues = new ResetPlanner.Queues(
+                topic,
+                text(body, "group"),
+                body.hasNonNull("queue") ? OptionalInt.of(queueId(body)) : OptionalInt.empty());
+        send(response, new ResetPlanner(node, cluster).plan(group, queues, target(body)));
+    }
+
+    private static Target target(JsonNode body) {
+        return switch (body.path("to").asString("")) {
+            case "start" -> new Target.Start();
+            case "end" -> new Target.End();
+            case "time" -> new Target.Time(number(body, "millis"));
+            case "offset" -> new Target.Offset(number(body, "offset"));
+            case String other ->
+                throw Problem.wrongParameter("to is '" + other + "'", "it is start, end, time or offset");
+        };
+    }
+
+    /// The first client that pulls would take the reset, and the others would not.
+    private void rejectBroadcasting(String group) {
+        var members = node.known().parts().clients().memberships().of(group);
+        if (members != null && members.first().model() == MessageModel.BROADCASTING)
+            throw new Problem(
+                    409,
+                    "Not reset",
+                    "group " + group + " broadcasts: each client keeps its own offsets",
+                    "stop the client, delete its offsets in ~/.rocketmq_offsets, and start it with CONSUME_FROM_TIMESTAMP");
+    }
+
+    private record Move(MessageQueue queue, long to) {
+        @Override
+        public String toString() {
+            return queue.topic() + "/" + queue.brokerName() + "/" + queue.queueId() + " to " + to;
+        }
+    }
+
+    private void reset(ServerRequest request, ServerResponse response) {
+        var body = ControlChanges.uncheckedBody(access, request);
+        ControlChanges.requireKnown(body, CONSUMER, "queues");
+        var moves = body.path("queues").valueStream().map(this::move).toList();
+        if (moves.isEmpty() || moves.size() > OffsetReset.MAX_QUEUES)
+            throw Problem.wrongParameter(
+                    moves.size() + " queues are named",
+                    "give 1 to " + OffsetReset.MAX_QUEUES + " of those that POST /v1/console/reset-preview returns");
+        var group = group(
+                request,
+                body,
+                moves.stream().map(move -> move.queue.topic()).distinct().toList());
+        rejectBroadcasting(group);
+        ChangeLog.describe(
+                request,
+                EventLog.Kind.GROUP,
+                "offsets of group " + group + " reset: "
+                        + moves.stream().map(Move::toString).collect(Collectors.joining(", ")));
+        var asked = new LinkedHashMap<String, ClusterQueries.Pending<Frame>>();
+        for (var move : moves) {
+            var fields = Fields.builder()
+                    .add("topic", move.queue.topic())
+                    .add("group", group)
+                    .add("timestamp", 0)
+                    .add("queueId", move.queue.queueId())
+                    .add("offset", move.to);
+            asked.put(
+                    move.toString(),
+                    cluster.begin(
+                            move.queue.brokerName(),
+                            RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
+                            fields.build(),
+                            Response.NO_BODY,
+                            ClusterQueries.OPERATOR));
+        }
+        requireAll(asked);
+        send(response, new OffsetReset.ResetResult(moves.size()));
+    }
+
+    private Move move(JsonNode queue) {
+        var shard = text(queue, "group").orElse("");
+        if (node.known().config().shardNumber(shard) < 0)
+            throw Problem.wrongParameter("there is no broker name '" + shard + "'", "trijet broker list shows them");
+        return new Move(new MessageQueue(text(queue, "topic").orElse(""), shard, queueId(queue)), number(queue, "to"));
+    }
+
+    private void pause(ServerRequest request, ServerResponse response) {
+        var body = ControlChanges.uncheckedBody(access, request);
+        ControlChanges.requireKnown(body, CONSUMER, "paused");
+        var group = group(request, body, List.of());
+        if (!body.path("paused").isBoolean()) throw Problem.wrongParameter("paused is missing", "give true or false");
+        boolean isPaused = body.path("paused").booleanValue();
+        ChangeLog.describe(request, EventLog.Kind.GROUP, "group " + group + (isPaused ? " paused" : " resumed"));
+        var shards = node.known().config().shards();
+        var asked = new LinkedHashMap<String, ClusterQueries.Pending<Frame>>();
+        node.known().catalog().groupOnEach(shards, group).forEach((shard, config) -> {
+            // Attributes in a request are changes: none leaves them as they are.
+            var changed = config.with(
+                            JsonObject.builder().put("consumeEnable", !isPaused).build())
+                    .withAttributes(Collections.emptySortedMap());
+            asked.put(
+                    shard,
+                    cluster.begin(
+                            shards.getFirst(),
+                            RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP,
+                            Fields.of("bname", shard),
+                            changed.encode(),
+                            ClusterQueries.OPERATOR));
+        });
+        requireAll(asked);
+        send(response, Map.of("paused", isPaused));
+    }
+
+    /// Waits for all parts of a change, by their names. Unless all were rejected, a failure leaves it half done.
+    private static void requireAll(Map<String, ClusterQueries.Pending<Frame>> parts) {
+        var failed = new ArrayList<String>();
+        int rejectedCount = 0;
+        for (var part : parts.entrySet()) {
+            var answer = part.getValue().await();
+            if (answer.filter(frame -> frame.code() == ResponseCode.SUCCESS).isPresent()) continue;
+            if (answer.filter(frame -> !DeadLetters.isStored(frame)).isPresent()) rejectedCount++;
+            failed.add(part.getKey() + ": " + answer.map(Frame::remark).orElse("no answer in time"));
+        }
+        if (failed.isEmpty()) return;
+        if (rejectedCount == parts.size())
+            throw new Problem(409, "Not changed", failed.getFirst(), "see the reason; nothing was changed");
+        throw new Problem(
+                504,
+                "Not finished",
+                failed.size() + " of " + parts.size() + " parts may not be done, such as " + failed.getFirst(),
+                "repeat the request: twice does no harm");
+    }
+}

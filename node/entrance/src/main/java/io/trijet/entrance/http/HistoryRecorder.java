@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.ConsolePages.StuckGroup;
+import io.trijet.api.answer.HistoryPage;
+import io.trijet.broker.BrokerNode;
+import io.trijet.broker.view.NodeView;
+import io.trijet.entrance.history.BacklogCounter;
+import io.trijet.entrance.history.ClusterHistory;
+import io.trijet.entrance.history.MemberWatch;
+import io.trijet.entrance.history.Sampler;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.MessageModel;
+import io.trijet.protocol.body.NodeActivity;
+import io.trijet.protocol.body.ShardTotals;
+import io.trijet.protocol.name.Names;
+import io.trijet.shard.activity.Backlogs;
+import io.trijet.shard.activity.EventLog;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Records the cluster's history on a thread of its own: each second what this node sees of leaders and members, and
+/// each `ClusterHistory.STEP` the totals and events of all members. So every node has the whole history, also that of a
+/// node that is dead now.
+final class HistoryRecorder implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryRecorder.class);
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    private final NodeQueries node;
+    private final ClusterQueries cluster;
+    private final Path data;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Thread thread = Thread.ofPlatform().name("history").daemon().unstarted(this::run);
+    private final Sampler sampler = new Sampler();
+    private final Map<String, BacklogCounter> counters = new HashMap<>();
+    private volatile Optional<ClusterHistory> history = Optional.empty();
+    private volatile List<StuckGroup> stuck = List.of();
+
+    HistoryRecorder(NodeQueries node, Path data) {
+        this.node = node;
+        this.data = data;
+        cluster = new ClusterQueries(node);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    HistoryPage page(Duration span) {
+        var known = node.known();
+        return history.orElseThrow(Problem::notYet)
+                .page(known.config().self().name(), span, known.parts().clock().wallMillis());
+    }
+
+    /// As the leaders last reported them, the longest first.
+    List<StuckGroup> stuck() {
+        return stuck;
+    }
+
+    private void run() {
+        try {
+            while (node.served().isEmpty()) if (isClosedSoon()) return;
+            record(node.known(), new ClusterHistory(data));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean isClosedSoon() throws InterruptedException {
+        return closed.await(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void record(BrokerNode broker, ClusterHistory kept) throws InterruptedException {
+        history = Optional.of(kept);
+        var events = broker.parts().events();
+        events.add(
+                events.startedMillis(),
+                EventLog.Kind.NODE,
+                broker.config().self().name() + " has started, version " + ProcessFacts.buildVersion(),
+                "");
+        var watch = new MemberWatch(events);
+        long dueNanos = System.nanoTime();
+        do {
+            boolean isDue = System.nanoTime() - dueNanos >= 0;
+            if (isDue) dueNanos = Math.max(dueNanos + ClusterHistory.STEP.toNanos(), System.nanoTime());
+            try {
+                look(broker, watch, kept, isDue);
+            } catch (RuntimeException e) {
+                if (isDue && closed.getCount() > 0) LOG.warn("history has a gap", e);
+            }
+        } while (!isClosedSoon());
+        keepOwnEvents(broker, kept);
+    }
+
+    private void look(BrokerNode broker, MemberWatch watch, ClusterHistory kept, boolean isDue) {
+        var view = broker.view();
+        if (view.shards().isEmpty()) return;
+        watch.members(
+                view.shards().getFirst().replication(), broker.parts().clock().wallMillis());
+        for (var shard : view.shards()) watch.leaders(shard.replication());
+        keepOwnEvents(broker, kept);
+        if (!isDue) return;
+        countBacklogs(broker, view);
+        collect(broker, view, kept);
+    }
+
+    private static void keepOwnEvents(BrokerNode broker, ClusterHistory kept) {
+        var events = broker.parts().events();
+        var self = broker.config().self().name();
+        var cursor = kept.cursorOf(self);
+        var added = events.after(cursor.startedMillis() == events.startedMillis() ? cursor.number() : 0);
+        kept.add(self, new NodeActivity(events.startedMillis(), added, List.of()));
+    }
+
+    private void countBacklogs(BrokerNode broker, NodeView view) {
+        var counted = new HashMap<String, Backlogs.Backlog>();
+        for (var shard : view.shards())
+            counted.put(
+                    shard.name(),
+                    counters.computeIfAbsent(shard.name(), name -> counter(broker, name))
+                            .count(shard, System.nanoTime()));
+        broker.parts().backlogs().publish(counted);
+    }
+
+    private static BacklogCounter counter(BrokerNode broker, String shard) {
+        var memberships = broker.parts().clients().memberships();
+        return new BacklogCounter(
+                group -> Optional.ofNullable(broker.catalog().of(shard).group(group))
+                        .filter(config -> !config.consumeEnabled())
+                        .isPresent(),
+                (group, topic) -> {
+                    if (group.equals(Names.TOOLS_GROUP) || broker.catalog().group(group) == null) return false;
+                    var members = memberships.of(group);
+                    if (members == null) return true;
+                    return members.first().model() != MessageModel.BROADCASTING
+                            && (members.subscriptions().isEmpty()
+                                    || members.subscriptions().containsKey(topic)
+                                    || Names.isRetryTopic(topic));
+                });
+    }
+
+    private void collect(BrokerNode broker, NodeView view, ClusterHistory kept) {
+        var survey = new MemberSurvey(cluster, view);
+        long atMillis = broker.parts().clock().wallMillis();
+        long nowNanos = System.nanoTime();
+        var totals = survey.ofReplicas(RequestCode.GET_SHARD_TOTALS, Fields.NONE, ShardTotals::fromJson);
+        var activities = survey.ofNodes(member -> Fields.builder()
+                .add("startedMillis", kept.cursorOf(member).startedMillis())
+                .add("after", kept.cursorOf(member).number())
+                .build());
+        var reports = totals.get().stream()
+                .flatMap(reply -> reply
+                        .answer()
+                        .map(answer -> new Sampler.Report(reply.node(), reply.shard(), reply.leads(), answer))
+                        .stream())
+                .toList();
+        kept.add(sampler.sample(reports, view.shards().size(), atMillis, nowNanos));
+        for (var reply : activities.get()) reply.answer().ifPresent(activity -> kept.add(reply.node(), activity));
+        stuck = stuck(reports);
+    }
+
+    private static List<StuckGroup> stuck(List<Sampler.Report> reports) {
+        var longest = new TreeMap<String, Long>();
+        for (var report : reports)
+            if (report.leads())
+                report.totals().standing().forEach((group, millis) -> longest.merge(group, millis, Math::max));
+        return longest.entrySet().stream()
+                .map(group -> new StuckGroup(group.getKey(), group.getValue()))
+                .sorted(Comparator.comparingLong(StuckGroup::standsMillis).reversed())
+                .toList();
+    }
+
+    /// Waits a moment for the last events to be written, and not for a disk that hangs.
+    @Override
+    public void close() {
+        closed.countDown();
+        try {
+            if (thread.isAlive()) thread.join(LOOK);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.ConsolePages.ConnectedClient;
+import io.trijet.api.answer.ConsolePages.ConsumedQueue;
+import io.trijet.api.answer.ConsolePages.LagCause;
+import io.trijet.entrance.history.BacklogCounter;
+import io.trijet.protocol.body.NodeActivity;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Says why a consumer group is behind, as far as a broker can know it. Pure.
+final class LagCauses {
+    /// Of each kind; the group's page lists all queues.
+    private static final int MAX_NAMED = 3;
+
+    /// What is known of a group. `throttled` are the quotas for which it has waited within the last minute. `isLate`:
+    /// its oldest message has waited for as long as a stuck one would. The rates are messages a second.
+    record Facts(
+            boolean isPaused,
+            boolean isOrdered,
+            List<ConnectedClient> clients,
+            List<ConsumedQueue> queues,
+            List<NodeActivity.Throttled> throttled,
+            boolean isLate,
+            Optional<Rates> rates) {}
+
+    record Rates(double sent, double delivered) {}
+
+    private LagCauses() {}
+
+    /// The most likely first; none for a group that keeps up.
+    static List<LagCause> of(Facts group) {
+        if (group.isPaused)
+            return List.of(new LagCause("paused", "The group is paused: it gets no messages until it is resumed."));
+        boolean isBehind = group.queues.stream().anyMatch(queue -> queue.lag() > 0);
+        if (group.clients.isEmpty())
+            return isBehind
+                            && group.rates
+                                    .filter(rates -> rates.delivered > 0 && !group.isLate)
+                                    .isEmpty()
+                    ? List.of(new LagCause("no-consumer", "No consumer of the group is connected."))
+                    : List.of();
+        var causes = new ArrayList<LagCause>();
+        differing(group.clients).ifPresent(causes::add);
+        if (!isBehind) return causes;
+        group.throttled.stream()
+                .map(LagCauses::quota)
+                .distinct()
+                .limit(MAX_NAMED)
+                .forEach(causes::add);
+        var standing = group.queues.stream()
+                .filter(queue -> queue.standsMillis() >= BacklogCounter.STUCK_AFTER.toMillis())
+                .toList();
+        var blocked = group.queues.stream()
+                .filter(queue -> isBlocked(queue, group.isOrdered))
+                .toList();
+        blocked.stream().limit(MAX_NAMED).map(LagCauses::blocked).forEach(causes::add);
+        causes.addAll(stuck(
+                standing.stream().filter(queue -> !blocked.contains(queue)).toList(), group.throttled.isEmpty()));
+        failing(group).ifPresent(causes::add);
+        if (causes.isEmpty() && group.isLate) group.rates.map(LagCauses::pace).ifPresent(causes::add);
+        return causes;
+    }
+
+    /// Brokers go by the newest subscription, so each client drops what only the others want, or never pulls it.
+    private static Optional<LagCause> differing(List<ConnectedClient> clients) {
+        var first = clients.getFirst();
+        return clients.stream()
+                .filter(other -> !other.subscriptions().equals(first.subscriptions()))
+                .findFirst()
+                .map(other -> new LagCause(
+                        "subscriptions-differ",
+                        "Clients of the group have different subscriptions, so messages are skipped or stay unread: "
+                                + wants(first) + ", but " + wants(other) + "."));
+    }
+
+    private static String wants(ConnectedClient client) {
+        var all = client.subscriptions().stream()
+                .map(each -> each.topic() + " (" + each.expression() + ")")
+                .collect(Collectors.joining(", "));
+        return client.client() + " subscribes to " + (all.isEmpty() ? "nothing" : all);
+    }
+
+    private static LagCause quota(NodeActivity.Throttled throttled) {
+        return new LagCause(
+                "quota",
+                "A quota slows the group down: " + throttled.who() + " has " + throttled.quota() + " = "
+                        + throttled.limit() + ".");
+    }
+
+    private static boolean isBlocked(ConsumedQueue queue, boolean isOrdered) {
+        boolean stands = queue.standsMillis() >= BacklogCounter.STUCK_AFTER.toMillis();
+        return (stands && queue.locked()) || (isOrdered && queue.inFlight() > 0 && (stands || queue.retried() > 0));
+    }
+
+    private static LagCause blocked(ConsumedQueue queue) {
+        var what = queue.retried() > 0
+                ? " has failed and is retried"
+                : " has not been finished for " + time(queue.standsMillis()) + ": it fails again and again, or "
+                        + queue.owner().orElse("its consumer") + " hangs on it";
+        return new LagCause(
+                "ordered-queue-blocked",
+                "Queue " + queue.label() + " is consumed in order, and the message at offset " + queue.next() + what
+                        + ". " + (queue.lag() - 1) + " more wait behind it.");
+    }
+
+    /// A quota may keep a client from pulling for long.
+    private static List<LagCause> stuck(List<ConsumedQueue> standing, boolean mayPull) {
+        if (!mayPull) return List.of();
+        var byOwner = standing.stream()
+                .collect(Collectors.groupingBy(queue -> queue.owner().orElse(""), TreeMap::new, Collectors.toList()));
+        return byOwner.entrySet().stream()
+                .limit(MAX_NAMED)
+                .map(each -> stuck(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    private static LagCause stuck(String owner, List<ConsumedQueue> queues) {
+        var longest = Collections.max(queues, Comparator.comparingLong(ConsumedQueue::standsMillis));
+        var which = (queues.size() == 1 ? "queue " : queues.size() + " queues, such as ") + longest.label()
+                + " at offset " + longest.next();
+        return owner.isEmpty()
+                ? new LagCause(
+                        "not-read",
+                        "No client has taken messages for " + time(longest.standsMillis()) + " from " + which
+                                + ": the consumers hang, or none is assigned to it.")
+                : new LagCause(
+                        "client-stuck",
+                        "Client " + owner + " is stuck: for " + time(longest.standsMillis())
+                                + " it has not finished a message in " + which + ".");
+    }
+
+    private static Optional<LagCause> failing(Facts group) {
+        long retried = group.queues.stream().mapToLong(ConsumedQueue::retried).sum();
+        return retried == 0 || group.isOrdered
+                ? Optional.empty()
+                : Optional.of(new LagCause(
+                        "retries",
+                        "Messages that have failed, or were not acknowledged in time, are retried: " + retried + "."));
+    }
+
+    private static LagCause pace(Rates rates) {
+        var figures = String.format(
+                Locale.ROOT, "it gets %.1f messages a second, and %.1f are sent.", rates.delivered, rates.sent);
+        return rates.delivered > rates.sent
+                ? new LagCause("catching-up", "The group is catching up: " + figures)
+                : new LagCause("too-slow", "The group is slower than its producers: " + figures);
+    }
+
+    private static String time(long millis) {
+        long seconds = millis / 1000;
+        return seconds < 120 ? seconds + " s" : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.broker.view.NodeView;
+import io.trijet.protocol.Fields;
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.body.NodeActivity;
+import io.trijet.protocol.json.JsonValue;
+import io.trijet.replication.FeatureLevel;
+import io.trijet.replication.MemberHealth;
+import io.trijet.replication.ReplicationView;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Asks all members the same question at once, each about itself. Not for lanes: it waits for the answers.
+///
+/// Members that are down are not asked, nor are any others before the cluster's feature level says that they know
+/// these questions.
+record MemberSurvey(ClusterQueries cluster, NodeView view) {
+    /// `answer` is empty if none came.
+    record Reply<T>(String node, String shard, boolean leads, Optional<T> answer) {}
+
+    /// Each replica of each broker name.
+    <T> Supplier<List<Reply<T>>> ofReplicas(int code, Fields fields, Function<JsonValue, T> read) {
+        var asked = view.shards().stream()
+                .flatMap(shard -> shard.replication().replicas().stream()
+                        .filter(member -> !member.role().equals("none"))
+                        .map(member -> ask(shard.replication(), member, code, fields, read)))
+                .toList();
+        return () -> asked.stream().map(Supplier::get).toList();
+    }
+
+    /// Each node once. `fields` gives those for a node.
+    Supplier<List<Reply<NodeActivity>>> ofNodes(Function<String, Fields> fields) {
+        var first = view.shards().getFirst().replication();
+        var asked = first.replicas().stream()
+                .map(member -> ask(
+                        first,
+                        member,
+                        RequestCode.GET_NODE_ACTIVITY,
+                        fields.apply(member.node().name()),
+                        NodeActivity::fromJson))
+                .toList();
+        return () -> asked.stream().map(Supplier::get).toList();
+    }
+
+    /// Whom each node throttles.
+    Supplier<List<Reply<NodeActivity>>> ofThrottled() {
+        return ofNodes(_ -> Fields.of("after", "-1"));
+    }
+
+    private <T> Supplier<Reply<T>> ask(
+            ReplicationView shard,
+            ReplicationView.ReplicaView member,
+            int code,
+            Fields fields,
+            Function<JsonValue, T> read) {
+        var node = member.node();
+        boolean isAsked = node.equals(view.self())
+                || (view.featureLevel() >= FeatureLevel.ACTIVITY && member.state() != MemberHealth.State.DOWN);
+        ClusterQueries.Pending<T> pending =
+                isAsked ? cluster.askMember(node, shard.shard(), code, fields, read) : Optional::empty;
+        return () -> new Reply<>(node.name(), shard.shard(), shard.leader().equals(Optional.of(node)), pending.await());
+    }
+
+    /// The nodes of which an answer is missing.
+    static List<String> missing(List<? extends Reply<?>> replies) {
+        return replies.stream()
+                .filter(reply -> reply.answer().isEmpty())
+                .map(Reply::node)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.api.answer.ConsolePages;
+import io.trijet.api.answer.MessageDelivery;
+import io.trijet.api.answer.MessagePage.FoundMessage;
+import io.trijet.protocol.message.MessageId;
+import io.trijet.protocol.message.StoredMessage;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/// Follows one stored message for the console: which replicas have it, and which consumer groups got it.
+record MessageTracer(NodeQueries node, ClusterQueries cluster, MessageLookup lookup, ConsumerGroups consumers) {
+    StoredMessage find(String id) {
+        return Problem.checked(
+                        "give the id of a message's place (offsetMsgId)",
+                        () -> cluster.find(MessageId.parse(id).physicalOffset()))
+                .orElseThrow(() -> new Problem(
+                        404, "No such message", "there is no message " + id, "retention may have deleted it"));
+    }
+
+    MessageDelivery.Trace trace(String id) {
+        var stored = find(id);
+        int number = ClusterQueries.shardOf(stored.physicalOffset());
+        var message =
+                MessageRow.of(stored, number, cluster.shardName(number), 0).message();
+        var view = node.requiredView();
+        long position = MessageId.parse(id).position();
+        var replicas =
+                MemberFigures.page(cluster, view, node.health(), List.of()).groups().get(number).replicas().stream()
+                        .collect(Collectors.partitioningBy(
+                                replica -> replica.end().orElse(0L) > position,
+                                Collectors.mapping(ConsolePages.Copy::node, Collectors.toList())));
+        var deliveries = TopicPages.consumers(view, message.topic()).stream()
+                .map(ConsolePages.TopicConsumer::consumer)
+                .filter(group -> node.known().catalog().group(group) != null)
+                .map(group -> delivery(group, message))
+                .toList();
+        return new MessageDelivery.Trace(
+                replicas.getOrDefault(true, List.of()), replicas.getOrDefault(false, List.of()), deliveries);
+    }
+
+    private MessageDelivery delivery(String group, FoundMessage message) {
+        try {
+            return MessageDelivery.trace(
+                    consumers.one(group),
+                    message,
+                    (topic, key) -> lookup.withKey(topic, key, 0).stream()
+                            .map(MessageRow::message)
+                            .toList());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return MessageDelivery.of(group, OptionalLong.empty(), message);
+        }
+    }
+}

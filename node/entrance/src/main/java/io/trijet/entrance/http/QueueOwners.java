@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import io.trijet.protocol.body.GroupActivity;
+import io.trijet.protocol.body.MessageQueue;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+
+/// Which client of a consumer group has each queue, from what the replicas have seen. Pure.
+///
+/// Clients divide the queues among themselves and tell no broker. So the owner is the connected client that holds the
+/// queue's lock, or else the one that pulled it last, at any replica.
+final class QueueOwners {
+    /// `standsMillis` is as the leader has counted it.
+    record Ownership(Optional<String> client, boolean isLocked, long standsMillis) {}
+
+    private final Map<MessageQueue, GroupActivity.Queue> atLeader = new HashMap<>();
+    private final Map<MessageQueue, GroupActivity.Queue> lastRead = new HashMap<>();
+    private final Map<String, String> ids;
+    private final Set<String> connected;
+
+    QueueOwners(List<MemberSurvey.Reply<GroupActivity>> replies, GroupClients clients) {
+        ids = clients.idsByAddress();
+        connected = Set.copyOf(ids.values());
+        for (var reply : replies)
+            for (var seen : reply.answer().map(GroupActivity::queues).orElse(List.of())) {
+                var queue = new MessageQueue(seen.topic(), reply.shard(), seen.queueId());
+                if (reply.leads()) atLeader.put(queue, seen);
+                if (!seen.reader().isEmpty())
+                    lastRead.merge(
+                            queue,
+                            seen,
+                            BinaryOperator.minBy(Comparator.comparingLong(GroupActivity.Queue::readMillisAgo)));
+            }
+    }
+
+    Ownership of(MessageQueue queue) {
+        var leaders = Optional.ofNullable(atLeader.get(queue));
+        var locker = leaders.map(GroupActivity.Queue::lockOwner).filter(connected::contains);
+        return new Ownership(
+                locker.or(() -> Optional.ofNullable(lastRead.get(queue)).map(seen -> ids.get(seen.reader()))),
+                locker.isPresent(),
+                leaders.map(GroupActivity.Queue::standsMillis).orElse(0L));
+    }
+}

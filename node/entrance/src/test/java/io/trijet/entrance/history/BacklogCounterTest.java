@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.broker.view.NodeView;
+import io.trijet.environment.NodeId;
+import io.trijet.replication.Acknowledgement;
+import io.trijet.replication.Leadership;
+import io.trijet.replication.RecoveryStatus;
+import io.trijet.replication.ReplicationMode;
+import io.trijet.replication.ReplicationView;
+import io.trijet.shard.state.BrokerState;
+import io.trijet.shard.state.StateChange;
+import io.trijet.storage.index.QueueKey;
+import io.trijet.storage.index.QueueRange;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class BacklogCounterTest {
+    private static final QueueKey QUEUE = new QueueKey("T", 0);
+    private static final long STUCK = BacklogCounter.STUCK_AFTER.toNanos();
+
+    private final BacklogCounter counter =
+            new BacklogCounter("paused"::equals, (group, _) -> !group.equals("moved-on"));
+
+    /// The queue ends at 100.
+    private static NodeView.ShardView shard(Map<String, Long> offsets) {
+        var self = new NodeId("n0");
+        var replication = new ReplicationView(
+                "broker-a",
+                ReplicationMode.RAFT,
+                self,
+                new Leadership.Leading(1),
+                Optional.of(self),
+                0,
+                0,
+                0,
+                0,
+                Acknowledgement.WHEN_SAFE,
+                "",
+                true,
+                0,
+                0,
+                new ReplicationView.VotersView(Set.of(self), Set.of()),
+                RecoveryStatus.NEVER,
+                List.of(),
+                List.of());
+        var state = new BrokerState()
+                .after(new StateChange.OffsetsCommitted(offsets.entrySet().stream()
+                        .map(each -> new StateChange.GroupOffset(each.getKey(), QUEUE, each.getValue()))
+                        .toList()));
+        return new NodeView.ShardView(
+                "broker-a",
+                replication,
+                0,
+                state,
+                new TreeMap<>(Map.of(QUEUE, new QueueRange(0, 100))),
+                List.of(),
+                0,
+                List.of(),
+                Map::of);
+    }
+
+    @Test
+    void only_a_group_that_should_move_and_does_not_is_stuck() {
+        var before = Map.of("stuck", 10L, "slow", 10L, "done", 100L, "paused", 10L, "moved-on", 10L);
+        var after = new HashMap<>(before);
+        after.put("slow", 11L);
+
+        assertThat(counter.count(shard(before), 0).longest()).isEmpty();
+        assertThat(counter.count(shard(before), STUCK - 1_000_000).longest()).isEmpty();
+        var backlog = counter.count(shard(after), STUCK);
+
+        assertThat(backlog.longest()).containsOnlyKeys("stuck");
+        assertThat(backlog.lag()).isEqualTo(90 + 89 + 90);
+    }
+}

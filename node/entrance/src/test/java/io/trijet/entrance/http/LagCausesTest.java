@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.entrance.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.api.answer.ConsolePages.ClientSubscription;
+import io.trijet.api.answer.ConsolePages.ConnectedClient;
+import io.trijet.api.answer.ConsolePages.ConsumedQueue;
+import io.trijet.api.answer.ConsolePages.LagCause;
+import io.trijet.entrance.history.BacklogCounter;
+import io.trijet.protocol.body.NodeActivity;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LagCausesTest {
+    private static final long STUCK = BacklogCounter.STUCK_AFTER.toMillis();
+
+    private boolean isPaused;
+    private boolean isOrdered;
+    private boolean isLate = true;
+    private List<ConnectedClient> clients = List.of(client("a", "*"), client("b", "*"));
+    private List<NodeActivity.Throttled> throttled = List.of();
+    private Optional<LagCauses.Rates> rates = Optional.of(new LagCauses.Rates(10, 4));
+
+    private static ConnectedClient client(String id, String tags) {
+        return new ConnectedClient(
+                id, "10.0.0.1:1", "JAVA", 513, Optional.empty(), List.of(new ClientSubscription("T", tags)));
+    }
+
+    private static ConsumedQueue pulled(long lag, String owner, boolean isLocked, long standsMillis) {
+        return new ConsumedQueue(
+                "T",
+                "broker-a",
+                0,
+                7,
+                7 + lag,
+                lag,
+                0,
+                0,
+                Optional.empty(),
+                Optional.of(owner).filter(id -> !id.isEmpty()),
+                isLocked,
+                standsMillis);
+    }
+
+    private static ConsumedQueue popped(long retried, long standsMillis) {
+        return new ConsumedQueue(
+                "T", "broker-a", 0, 7, 17, 10, 1, retried, Optional.empty(), Optional.empty(), false, standsMillis);
+    }
+
+    private List<LagCause> causes(ConsumedQueue... queues) {
+        return LagCauses.of(
+                new LagCauses.Facts(isPaused, isOrdered, clients, List.of(queues), throttled, isLate, rates));
+    }
+
+    private List<String> kinds(ConsumedQueue... queues) {
+        return causes(queues).stream().map(LagCause::kind).toList();
+    }
+
+    @Test
+    void a_group_that_keeps_up_has_no_cause() {
+        isLate = false;
+        assertThat(kinds(pulled(0, "a", false, 0), pulled(50, "b", true, STUCK - 1)))
+                .isEmpty();
+        clients = List.of();
+        assertThat(kinds(pulled(0, "", false, 0))).isEmpty();
+    }
+
+    @Test
+    void only_the_client_whose_queue_stands_is_named() {
+        assertThat(causes(pulled(50, "a", false, STUCK - 1), pulled(50, "b", false, STUCK)))
+                .containsExactly(
+                        new LagCause(
+                                "client-stuck",
+                                "Client b is stuck: for 30 s it has not finished a message in queue T/broker-a/0 at offset 7."));
+        assertThat(kinds(pulled(50, "", false, STUCK))).containsExactly("not-read");
+    }
+
+    @Test
+    void a_queue_in_order_is_blocked_by_its_first_message() {
+        assertThat(causes(pulled(50, "a", true, STUCK)))
+                .singleElement()
+                .satisfies(cause -> assertThat(cause.text()).contains("in order", "offset 7", "49 more"));
+        assertThat(kinds(popped(1, 0))).containsExactly("retries");
+        isOrdered = true;
+        assertThat(kinds(popped(1, 0))).containsExactly("ordered-queue-blocked");
+        assertThat(kinds(popped(0, STUCK))).containsExactly("ordered-queue-blocked");
+    }
+
+    @Test
+    void subscriptions_that_differ_are_reported_also_without_lag() {
+        clients = List.of(client("a", "paid"), client("b", "sent"));
+        assertThat(causes(pulled(0, "a", false, 0)))
+                .singleElement()
+                .satisfies(cause ->
+                        assertThat(cause.text()).contains("a subscribes to T (paid), but b subscribes to T (sent)"));
+    }
+
+    @Test
+    void a_client_that_waits_for_a_quota_is_not_called_stuck() {
+        throttled = Collections.nCopies(2, new NodeActivity.Throttled("user:ann", "out", "5/s", List.of("g")));
+        assertThat(kinds(pulled(50, "a", false, STUCK))).containsExactly("quota");
+    }
+
+    @Test
+    void otherwise_the_rates_decide_if_they_are_known() {
+        assertThat(kinds(pulled(50, "a", false, 0))).containsExactly("too-slow");
+        rates = Optional.of(new LagCauses.Rates(10, 40));
+        assertThat(kinds(pulled(50, "a", false, 0))).containsExactly("catching-up");
+        rates = Optional.empty();
+        assertThat(kinds(pulled(50, "a", false, 0))).isEmpty();
+    }
+
+    @Test
+    void no_consumer_and_a_pause_explain_everything() {
+        clients = List.of();
+        assertThat(kinds(pulled(50, "", false, STUCK))).containsExactly("no-consumer");
+        isPaused = true;
+        assertThat(kinds(pulled(50, "", false, STUCK))).containsExactly("paused");
+    }
+}
