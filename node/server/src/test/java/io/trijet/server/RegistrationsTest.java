@@ -223,4 +223,16 @@ final class RegistrationsTest {
             stopped.get(30, TimeUnit.SECONDS);
         }
     }
+
+    @Test
+    void a_name_server_whose_address_this_cluster_has_taken_is_to_be_removed() throws Exception {
+        flags.put("register-with", Objects.requireNonNull(flags.get("namesrv-listen")));
+        start();
+
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .until(
+                        this::health,
+                        text -> text.contains("it is a node of this cluster: remove it from register-with"));
+    }
 }

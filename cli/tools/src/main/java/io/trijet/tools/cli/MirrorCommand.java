@@ -2,7 +2,6 @@
 package io.trijet.tools.cli;
 
 import io.trijet.mirror.Mirror;
-import io.trijet.mirror.MirrorSite;
 import io.trijet.mirror.QueueStatus;
 import io.trijet.mirror.SiteException;
 import io.trijet.protocol.text.Units;
@@ -10,14 +9,20 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.mirror.MirrorMetrics;
 import io.trijet.tools.mirror.MirrorRuntime;
+import io.trijet.tools.takeover.RemoteCluster;
 import io.trijet.tools.wire.OwnCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -125,8 +130,9 @@ public final class MirrorCommand implements Callable<Integer> {
         String toText() {
             var text = String.format(
                     Locale.ROOT,
-                    "%d topics: %,d messages copied (%,.1f MiB), %s, %.1f s behind",
+                    "%d %s: %,d messages copied (%,.1f MiB), %s, %.1f s behind",
                     topics,
+                    topics == 1 ? "topic" : "topics",
                     copied,
                     bytes / (double) (1 << 20),
                     unknownQueues == 0
@@ -143,15 +149,51 @@ public final class MirrorCommand implements Callable<Integer> {
         var wish = Failure.checked(
                 () -> new Mirror.Wish(name, topics, groups, bytesPerSecond, Units.duration(interval)),
                 "trijet mirror --help explains the options");
+        var source = cluster(from, fromUser);
+        var destination = cluster(to, toUser);
+        requireTwo(source, destination);
         try (var runtime = new MirrorRuntime()) {
-            var mirror =
-                    new Mirror(wish, site(runtime, from, fromUser), site(runtime, to, toUser), runtime, new Telling());
+            var telling = new Telling();
+            var mirror = new Mirror(
+                    wish,
+                    runtime.site(source.nameServers(), source.caller()),
+                    runtime.site(destination.nameServers(), destination.caller()),
+                    runtime,
+                    telling);
             runtime.start(once ? mirror::runOnce : mirror::run).get();
+            requireNamed(telling.topics);
             return ExitCode.DONE;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof SiteException known) throw failure(known);
             throw new IllegalStateException(e.getCause());
         }
+    }
+
+    /// A cluster that does not answer now is for the mirror to wait for.
+    private static void requireTwo(RemoteCluster source, RemoteCluster destination) throws Failure {
+        boolean isOne = !Collections.disjoint(source.nameServers(), destination.nameServers());
+        try {
+            var leaders = isOne ? Map.of() : source.ownLeaders();
+            isOne |= !leaders.isEmpty() && leaders.equals(destination.ownLeaders());
+        } catch (Failure _) {
+            return;
+        }
+        if (isOne)
+            throw new Failure(
+                    ExitCode.USAGE, "--from and --to name the same cluster", "name the name servers of the other site");
+    }
+
+    /// Exit code 0 tells an operator to switch over, so a misspelt topic must not end with it.
+    private void requireNamed(Set<String> copied) throws Failure {
+        var missing = Stream.of(topics.split(",", -1))
+                .map(String::strip)
+                .filter(topic -> !topic.isEmpty() && !topic.contains("*") && !copied.contains(topic))
+                .toList();
+        if (!missing.isEmpty())
+            throw new Failure(
+                    ExitCode.NO,
+                    "the source has no topic to copy by the name " + String.join(", ", missing),
+                    "any others of --topics are copied; trijet topic list shows the names");
     }
 
     private static Failure failure(SiteException cause) {
@@ -175,6 +217,9 @@ public final class MirrorCommand implements Callable<Integer> {
     }
 
     private final class Telling implements Mirror.Listener {
+        /// Of the last report.
+        private volatile Set<String> topics = Set.of();
+
         @Override
         public void note(String text) {
             output.tell(text);
@@ -182,6 +227,7 @@ public final class MirrorCommand implements Callable<Integer> {
 
         @Override
         public void report(long askedNanos, List<QueueStatus> queues) {
+            topics = queues.stream().map(QueueStatus::topic).collect(Collectors.toSet());
             tell(queues);
         }
     }
@@ -198,10 +244,10 @@ public final class MirrorCommand implements Callable<Integer> {
         }
     }
 
-    private static MirrorSite site(MirrorRuntime runtime, String nameServers, Optional<Path> userFile) throws Failure {
+    private static RemoteCluster cluster(String nameServers, Optional<Path> userFile) throws Failure {
         var user = userFile.isEmpty()
                 ? OwnCredentials.identity()
                 : OwnCredentials.identityOf(CredentialsFile.read(userFile.get()));
-        return runtime.site(Connections.parseNameServers(nameServers), user);
+        return new RemoteCluster(Connections.parseNameServers(nameServers), user);
     }
 }

@@ -5,6 +5,7 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.takeover.BrokerGate;
 import io.trijet.tools.takeover.BrokerWatch;
+import io.trijet.tools.takeover.ClosedMarks;
 import io.trijet.tools.takeover.CopiedItem;
 import io.trijet.tools.takeover.DeadLetterCopy;
 import io.trijet.tools.takeover.Finding;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -118,6 +120,7 @@ public final class TakeoverCommand {
             throws Failure {
         var old = context.old();
         new BrokerGate(old, broker).close(context.reader(), unused == null ? Set.of() : unused);
+        new ClosedMarks(context.own()).set(broker, true);
         for (var absent : old.absent())
             context.output.tell("name server " + absent + " does not answer: it may offer " + broker
                     + " to producers again when it is back");
@@ -128,6 +131,13 @@ public final class TakeoverCommand {
 
     @Command(description = "Lets producers send to an old broker again.")
     int open(@Mixin OldClusterOptions context, @Parameters(paramLabel = BROKER) String broker) throws Failure {
+        try {
+            new ClosedMarks(context.own()).set(broker, false);
+        } catch (Failure e) {
+            // The way back must not depend on this cluster's health.
+            context.output.tell(
+                    "warning: a later 'watch' may close " + broker + " without a 'close': " + e.getMessage());
+        }
         new BrokerGate(context.old(), broker).open(context.reader());
         return context.done(Map.of("opened", broker), broker + " is open to producers");
     }
@@ -168,8 +178,13 @@ public final class TakeoverCommand {
             context.output.print(left, () -> text(left));
             return left.isEmpty() ? ExitCode.DONE : ExitCode.NO;
         }
+        var shown = new AtomicReference<>("");
         var last = watch.untilEmpty(
-                left -> context.output.tell(text(left).stripTrailing()),
+                new ClosedMarks(context.own()).has(broker),
+                left -> {
+                    var text = text(left).stripTrailing();
+                    if (!text.equals(shown.getAndSet(text))) context.output.tell(text);
+                },
                 failure -> context.output.tell(String.valueOf(failure.getMessage())));
         var unchecked = last.findings().stream().map(Finding::what).distinct().collect(Collectors.joining(" and "));
         return context.done(
@@ -190,7 +205,12 @@ public final class TakeoverCommand {
         var copied = new DeadLetterCopy(context.reader(), context.own(), context.output::tell).run();
         return context.done(
                 Map.of("copied", copied),
-                copied.isEmpty() ? "no dead letters are left to copy" : "dead letters copied, by group: " + copied);
+                copied.isEmpty()
+                        ? "no dead letters are left to copy"
+                        : copied.entrySet().stream()
+                                .map(group ->
+                                        "group " + group.getKey() + ": " + group.getValue() + " dead letters copied")
+                                .collect(Collectors.joining("\n")));
     }
 
     private static String text(Remainder left) {

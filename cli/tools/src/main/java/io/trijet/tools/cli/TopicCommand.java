@@ -216,7 +216,7 @@ public final class TopicCommand {
                 .toList();
         return context.list(
                 rows,
-                List.of("GROUP", "QUEUE", "MIN OFFSET", "MAX OFFSET", "MESSAGES", "LAST MESSAGE"),
+                List.of("BROKER", "QUEUE", "MIN OFFSET", "MAX OFFSET", "MESSAGES", "LAST MESSAGE"),
                 (table, row) -> table.row(
                         row.group(),
                         row.queue(),

@@ -44,13 +44,13 @@ public record BrokerWatch(
                 reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(most, topics.size()))));
     }
 
-    /// Refuses if the broker is open in the beginning: whether it may be closed is for `BrokerGate` to say. If
-    /// something opens it later it is closed anew. Returns once nothing was left, and nothing came, for
-    /// `routesLast`, and what was changed before it began can open the broker no more.
-    public Remainder untilEmpty(Consumer<Remainder> progress, Consumer<Failure> trouble)
+    /// Refuses if the broker is open in the beginning, unless it `wasClosed` by an operator: whether it may be is for
+    /// `BrokerGate` to say. If something opens it, it is closed anew. Returns once nothing was left, and nothing
+    /// came, for `routesLast`, and what was changed before it began can open the broker no more.
+    public Remainder untilEmpty(boolean wasClosed, Consumer<Remainder> progress, Consumer<Failure> trouble)
             throws Failure, InterruptedException {
         var open = look().openTopics();
-        if (!open.isEmpty())
+        if (!open.isEmpty() && (isOwn || !wasClosed))
             throw new Failure(
                     ExitCode.REFUSED,
                     gate.broker() + " is open to producers" + (isOwn ? " of " + String.join(", ", open) : ""),

@@ -216,7 +216,7 @@ public final class MetadataCopy {
 
     private static String words(TopicConfig topic) {
         return topic.permission() == 0
-                ? "read in order: closed until trijet takeover move " + topic.name()
+                ? "read in order: closed until trijet takeover move " + topic.name() + " --pause"
                 : topic.writeQueues() + " queues on each broker name";
     }
 

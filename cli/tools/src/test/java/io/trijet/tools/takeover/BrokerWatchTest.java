@@ -2,6 +2,7 @@
 package io.trijet.tools.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
@@ -10,6 +11,7 @@ import io.trijet.protocol.Permission;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.ConsumeStats;
 import io.trijet.protocol.body.DataVersion;
 import io.trijet.protocol.body.KvTable;
 import io.trijet.protocol.body.NameList;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +45,7 @@ final class BrokerWatchTest {
                 Response.ok(NameList.topics(List.of()).encode());
             case RequestCode.GET_ALL_TOPIC_CONFIG ->
                 Response.ok(new TopicConfigs(List.of(TopicConfig.of("T", 4, 6)), new DataVersion(1, 0, 1)).encode());
+            case RequestCode.GET_CONSUME_STATS -> Response.ok(new ConsumeStats(new TreeMap<>(), 0).encode());
             case RequestCode.GET_BROKER_RUNTIME_INFO -> Response.ok(new KvTable(Map.of()).encode());
             case RequestCode.GET_BROKER_CONFIG, RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG -> Response.ok();
             case RequestCode.GET_ROUTEINFO_BY_TOPIC -> {
@@ -75,7 +79,7 @@ final class BrokerWatchTest {
             BlockingQueue<Failure> troubles = new LinkedBlockingQueue<>();
             var watching = Thread.ofVirtual().start(() -> {
                 try {
-                    watch.untilEmpty(looks::add, troubles::add);
+                    watch.untilEmpty(false, looks::add, troubles::add);
                 } catch (Failure e) {
                     troubles.add(e);
                 } catch (InterruptedException _) {
@@ -92,6 +96,29 @@ final class BrokerWatchTest {
             watching.interrupt();
             watching.join();
             assertThat(troubles).isEmpty();
+        }
+    }
+
+    @Test
+    void a_broker_that_opened_itself_before_the_watch_is_closed_only_if_an_operator_had_closed_it() throws Exception {
+        permission = Permission.READ_WRITE;
+        try (var server = new AnsweringBroker(this::answer)) {
+            var cluster = new RemoteCluster(List.of(Address.parse(server.address())), CallerIdentity.ANONYMOUS);
+            var watch = new BrokerWatch(
+                    new BrokerGate(cluster, BROKER),
+                    new InventoryReader(cluster, Set.of()),
+                    false,
+                    Set.of(),
+                    Duration.ofSeconds(1));
+
+            assertThatThrownBy(() -> watch.untilEmpty(false, _ -> {}, _ -> {}))
+                    .hasMessageContaining("is open to producers");
+            assertThat(permission).isEqualTo(Permission.READ_WRITE);
+
+            assertThatThrownBy(() ->
+                            watch.untilEmpty(true, _ -> Thread.currentThread().interrupt(), _ -> {}))
+                    .isInstanceOf(InterruptedException.class);
+            assertThat(permission).isEqualTo(Permission.READ);
         }
     }
 }

@@ -122,15 +122,21 @@ final class RegistrationLink implements Runnable {
         }
         boolean isDue = now - registeredNanos >= REFRESH.toNanos();
         if (!wanted.equals(told) || isDue || !RegistrationRule.isKnown(seen, wanted.get()))
-            register(client, wanted.get());
+            register(client, wanted.get(), seen);
     }
 
-    private void register(RemotingClient client, BrokerRegistration wanted) throws IOException {
+    private void register(RemotingClient client, BrokerRegistration wanted, ClusterInfo seen) throws IOException {
         if (!told.equals(Optional.of(wanted))) {
             version++;
             versionMillis = System.currentTimeMillis();
         }
-        ask(client, RequestCode.REGISTER_BROKER, wanted.fields(), wanted.body(version, versionMillis));
+        var answer = client.ask(RequestCode.REGISTER_BROKER, wanted.fields(), wanted.body(version, versionMillis));
+        // It takes no registrations, and yet lists this broker name at our addresses.
+        if (answer.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED
+                && seen.ownBrokers().stream()
+                        .anyMatch(known -> known.brokerName().equals(broker())))
+            throw new IOException("it is a node of this cluster: remove it from register-with");
+        require(RequestCode.REGISTER_BROKER, answer);
         registeredNanos = System.nanoTime();
         boolean isOther = told.isEmpty() || told.get().id() != wanted.id();
         told = Optional.of(wanted);
@@ -154,7 +160,10 @@ final class RegistrationLink implements Runnable {
     }
 
     private static Frame ask(RemotingClient client, int code, Fields fields, MemorySegment body) throws IOException {
-        var answer = client.ask(code, fields, body);
+        return require(code, client.ask(code, fields, body));
+    }
+
+    private static Frame require(int code, Frame answer) throws IOException {
         if (answer.code() != ResponseCode.SUCCESS)
             throw new IOException("it answered request " + code + " with " + answer.code() + ": " + answer.remark());
         return answer;

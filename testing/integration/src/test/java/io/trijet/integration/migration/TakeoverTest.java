@@ -80,7 +80,7 @@ final class TakeoverTest {
                 step("moved what is read in order", traffic);
                 close(takeover, traffic);
                 empty(old, takeover);
-                assertThat(takeover.type("dead-letters")).contains("=2}");
+                assertThat(takeover.type("dead-letters")).contains(": 2 dead letters copied");
                 assertThat(takeover.type("dead-letters")).contains("no dead letters are left");
                 step("emptied", traffic);
                 old.stop("broker");
@@ -92,6 +92,7 @@ final class TakeoverTest {
                 traffic.finish();
                 ordered.finish();
                 byTurns.finish();
+                others.finish();
                 unusual.requireAllAt(cluster);
                 step("finished", traffic);
 
@@ -99,7 +100,6 @@ final class TakeoverTest {
                 assertThat(ordered.failures()).isEmpty();
                 assertThat(byTurns.failuresOutside(pausedAt, movedAt)).isEmpty();
                 step("sends that failed in the pause", byTurns.failures().size());
-                others.finish();
             }
         }
     }

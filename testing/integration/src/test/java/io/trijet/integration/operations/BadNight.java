@@ -56,7 +56,7 @@ final class BadNight implements AutoCloseable {
         var before = cluster.leader("broker-b");
         dead = cluster.killLeader("broker-b").name();
         cluster.awaitLeaderAfter("broker-b", before);
-        clients = new Clients(cluster.namesrv());
+        clients = new Clients(living().namesrvAddress());
         version5 = new GrpcClients(living().grpcAddress(), false);
     }
 

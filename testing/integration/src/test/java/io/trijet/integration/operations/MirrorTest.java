@@ -336,4 +336,17 @@ final class MirrorTest {
                 .containsOnlyOnce(names("a", 40))
                 .hasSize(40);
     }
+
+    @Test
+    void a_topic_that_the_source_lacks_and_a_cluster_named_twice_do_not_end_with_success() {
+        assertThat(exitCodeOfMirror(SharedCluster.namesrv(), elsewhere.namesrv()))
+                .isEqualTo(ExitCode.NO);
+        assertThat(told.toString()).contains("no topic to copy by the name " + topic);
+
+        var nodes = SharedCluster.plan().nodes();
+        assertThat(exitCodeOfMirror(
+                        nodes.getFirst().namesrvAddress(), nodes.getLast().namesrvAddress()))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(told.toString()).contains("the same cluster");
+    }
 }
