@@ -351,8 +351,13 @@ describe('the console', () => {
     await go('consumers?name=billing');
     await page.getByText('to reset or pause this group').waitFor();
     expect(await page.getByRole('region', { name: 'Actions' }).count()).toBe(0);
-    await page.getByRole('button', { name: 'Log out ann' }).click();
-    await expect.poll(() => node.asked.map(({ path }) => path)).toEqual(['/logout']);
+    await page.route('**/logout', (route) => {
+      say('access', { mayChange: false, mayRedrive: false, mayChangeGroup: false, person: null });
+      return route.fulfill({ status: route.request().method() === 'POST' ? 204 : 405 });
+    });
+    const logOut = page.getByRole('button', { name: 'Log out ann' });
+    await logOut.click();
+    await logOut.waitFor({ state: 'detached' });
     await page.goto('about:blank');
   });
 

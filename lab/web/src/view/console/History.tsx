@@ -64,7 +64,9 @@ function Charts({ page }: { page: HistoryPage }) {
       markers: page.events.flatMap(marker),
     };
   }, [page]);
-  const shared = { window: page, markers: drawn.markers, height: 140 };
+  // A young cluster fills its charts.
+  const window = { fromMillis: Math.max(page.fromMillis, (page.samples[0]?.atMillis ?? 0) - page.stepMillis), untilMillis: page.untilMillis };
+  const shared = { window, markers: drawn.markers, height: 140 };
   return (
     <div class="charts three">
       <Chart {...shared} title="Messages a second" lines={RATES} data={drawn.rates} say={count} />

@@ -41,7 +41,7 @@ export function ResetForm({ group: { consumer, queues }, again }: { group: Consu
         <label class="field">
           Reset the offsets of
           <select name="which">
-            <option value="{}">all queues, without retries</option>
+            <option value="{}">all but the retries</option>
             {topics.map((topic) => (
               <option key={topic} value={JSON.stringify({ topic })}>
                 {topic.startsWith(RETRIES) ? 'the retries' : `topic ${topic}`}

@@ -34,6 +34,11 @@ import java.util.function.Supplier;
 /// Consumer groups for people: what each has yet to read, since when and why, and who is connected, in the whole
 /// cluster.
 final class ConsumerGroups {
+    /// Retries last.
+    private static final Comparator<ConsumedQueue> BY_TOPIC = Comparator.comparing(
+                    (ConsumedQueue queue) -> Names.isRetryTopic(queue.topic()))
+            .thenComparing(ConsumedQueue::topic);
+
     private final NodeQueries node;
     private final ClusterQueries cluster;
 
@@ -174,6 +179,7 @@ final class ConsumerGroups {
             var owners = new QueueOwners(replies, clients.orElse(GroupClients.NONE));
             var queues = progress.map(all -> all.stream()
                     .map(queue -> row(queue, owners.of(queue.queue)))
+                    .sorted(BY_TOPIC)
                     .toList());
             var connected = clients.orElse(GroupClients.NONE).connected();
             var catalog = view.shards().getFirst().state().catalog();
