@@ -10,7 +10,7 @@ import io.trijet.protocol.body.NodeActivity;
 import io.trijet.protocol.body.ShardTotals;
 import io.trijet.shard.ShardContext;
 import io.trijet.shard.activity.Backlogs;
-import io.trijet.shard.activity.EventLog;
+import io.trijet.shard.activity.NodeEvents;
 import io.trijet.shard.append.Appender;
 import io.trijet.shard.client.SharedMemberships;
 import io.trijet.shard.quota.Excesses;
@@ -33,7 +33,7 @@ public final class ActivityHandler implements Feature {
     public record Replica(TrafficCounters traffic, Appender appender, StateMachine machine, BrokerTopics topics) {}
 
     /// What is known of the node as a whole.
-    public record Shared(EventLog events, Backlogs backlogs, Excesses excesses, SharedMemberships memberships) {}
+    public record Shared(NodeEvents events, Backlogs backlogs, Excesses excesses, SharedMemberships memberships) {}
 
     private final ShardContext context;
     private final Replica replica;

@@ -12,7 +12,7 @@ import io.trijet.replication.detector.FailureDetector;
 import io.trijet.replication.site.NodeSite;
 import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.activity.Backlogs;
-import io.trijet.shard.activity.EventLog;
+import io.trijet.shard.activity.NodeEvents;
 import io.trijet.shard.client.SharedMemberships;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.NodeConfig;
@@ -43,7 +43,7 @@ public record NodeParts(
         NodeClients clients,
         ClusterState cluster,
         SummedGauges gauges,
-        EventLog events,
+        NodeEvents events,
         Backlogs backlogs) {
     public static NodeParts of(NodeConfig config, NodeClock clock, FailureDetector detector) throws IOException {
         var environment = clock.environment();
@@ -96,7 +96,7 @@ public record NodeParts(
                         new DiskReports(config, environment.clock()),
                         new ClusterRetention(config, environment.clock(), catalog)),
                 new SummedGauges(environment.meter()),
-                new EventLog(environment.clock()),
+                new NodeEvents(environment.clock()),
                 new Backlogs());
     }
 }

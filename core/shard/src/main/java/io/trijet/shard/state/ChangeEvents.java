@@ -3,8 +3,8 @@ package io.trijet.shard.state;
 
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
-import io.trijet.shard.activity.EventLog;
-import io.trijet.shard.activity.EventLog.Kind;
+import io.trijet.shard.activity.NodeEvents;
+import io.trijet.shard.activity.NodeEvents.Kind;
 import io.trijet.shard.request.ArrivedRequest;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 ///
 /// The text does not name the broker name, so that the same change on several of them reads as one. It never has a
 /// secret. The node's own requests come from port 0; whoever made them notes them.
-public record ChangeEvents(EventLog events) {
+public record ChangeEvents(NodeEvents events) {
     private static final int MAX_NAMES = 5;
 
     void made(List<StateChange> changes, ArrivedRequest request) {

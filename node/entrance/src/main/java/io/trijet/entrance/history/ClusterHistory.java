@@ -5,6 +5,7 @@ import io.trijet.api.answer.HistoryPage;
 import io.trijet.api.answer.HistoryPage.ClusterEvent;
 import io.trijet.api.answer.HistoryPage.ClusterSample;
 import io.trijet.protocol.body.NodeActivity;
+import io.trijet.shard.activity.NodeEvents;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,8 +25,6 @@ public final class ClusterHistory {
     static final int MAX_EVENTS = 3_000;
     static final int MAX_SHOWN_EVENTS = 500;
     static final int MAX_POINTS = 360;
-    /// Events that read the same are one if they lie so close: seen by several nodes, or done on several broker names.
-    private static final long SAME_WITHIN_MILLIS = 5_000;
 
     /// An event with its origin: the node, the start of its process, and the event's number there.
     record Noted(String node, long startedMillis, long number, long atMillis, String kind, String text, String who) {}
@@ -94,8 +93,8 @@ public final class ClusterHistory {
                 merged.size() > MAX_SHOWN_EVENTS);
     }
 
-    /// The oldest first. An event is not merged with an earlier one across another of the same node: "down, up, down"
-    /// stays.
+    /// The oldest first. What several nodes saw, or did for several broker names, is one event. It is not merged with
+    /// an earlier one across another of the same node: "down, up, down" stays.
     private List<ClusterEvent> merged(long fromMillis) {
         var merged = new ArrayList<ClusterEvent>();
         var found = events.entries().stream()
@@ -114,7 +113,7 @@ public final class ClusterHistory {
     private static int indexOfSame(Noted event, List<ClusterEvent> merged) {
         for (int i = merged.size() - 1; i >= 0; i--) {
             var other = merged.get(i);
-            if (event.atMillis - other.atMillis() > SAME_WITHIN_MILLIS) break;
+            if (event.atMillis - other.atMillis() > NodeEvents.SAME_WITHIN_MILLIS) break;
             if (other.text().equals(event.text) && other.who().equals(event.who)) return i;
             if (other.kind().equals(event.kind) && other.seenBy().contains(event.node)) break;
         }

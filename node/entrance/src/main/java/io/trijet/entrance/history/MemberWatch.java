@@ -5,7 +5,7 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.LeadershipChange;
 import io.trijet.replication.MemberHealth;
 import io.trijet.replication.ReplicationView;
-import io.trijet.shard.activity.EventLog;
+import io.trijet.shard.activity.NodeEvents;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +14,11 @@ import java.util.Optional;
 /// Notes as events what changes between two views of this node: leaders, and members that go and come. Used by one
 /// thread.
 public final class MemberWatch {
-    private final EventLog events;
+    private final NodeEvents events;
     private final Map<String, List<LeadershipChange>> changes = new HashMap<>();
     private Map<NodeId, Boolean> areUp = Map.of();
 
-    public MemberWatch(EventLog events) {
+    public MemberWatch(NodeEvents events) {
         this.events = events;
     }
 
@@ -41,7 +41,7 @@ public final class MemberWatch {
     }
 
     private void note(long atMillis, NodeId node, String what) {
-        events.add(atMillis, EventLog.Kind.NODE, node.name() + " " + what, "");
+        events.add(atMillis, NodeEvents.Kind.NODE, node.name() + " " + what, "");
     }
 
     public void leaders(ReplicationView shard) {
@@ -50,7 +50,7 @@ public final class MemberWatch {
         for (var change : shard.changes())
             if (!before.contains(change))
                 text(change, shard, before.isEmpty())
-                        .ifPresent(text -> events.add(change.wallMillis(), EventLog.Kind.LEADER, text, ""));
+                        .ifPresent(text -> events.add(change.wallMillis(), NodeEvents.Kind.LEADER, text, ""));
     }
 
     /// A node that starts knows no leader, although there may be one.

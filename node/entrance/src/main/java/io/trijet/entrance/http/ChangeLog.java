@@ -3,7 +3,7 @@ package io.trijet.entrance.http;
 
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
-import io.trijet.shard.activity.EventLog;
+import io.trijet.shard.activity.NodeEvents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -12,10 +12,10 @@ import tools.jackson.databind.JsonNode;
 record ChangeLog(NodeQueries node, HttpAccess access) {
     private static final Logger AUDIT = LoggerFactory.getLogger("audit");
 
-    private record Change(EventLog.Kind kind, String text) {}
+    private record Change(NodeEvents.Kind kind, String text) {}
 
     /// What the request does, if it succeeds. The last description counts.
-    static void describe(ServerRequest request, EventLog.Kind kind, String text) {
+    static void describe(ServerRequest request, NodeEvents.Kind kind, String text) {
         request.context().register(new Change(kind, text));
     }
 
@@ -23,7 +23,7 @@ record ChangeLog(NodeQueries node, HttpAccess access) {
     static void describe(ServerRequest request, JsonNode body) {
         var path = request.path().path();
         if (!path.endsWith("preview") && !body.path("dryRun").asBoolean(false))
-            describe(request, EventLog.Kind.COMMAND, "POST " + path + (body.isEmpty() ? "" : " " + body));
+            describe(request, NodeEvents.Kind.COMMAND, "POST " + path + (body.isEmpty() ? "" : " " + body));
     }
 
     /// Once the request was answered. A change whose outcome is not known may have been made.
@@ -36,7 +36,7 @@ record ChangeLog(NodeQueries node, HttpAccess access) {
                         note(request, change.kind, change.text + (status == 504 ? " (outcome not known)" : "")));
     }
 
-    private void note(ServerRequest request, EventLog.Kind kind, String text) {
+    private void note(ServerRequest request, NodeEvents.Kind kind, String text) {
         var caller = access.callerOf(request);
         var host = request.remotePeer().host();
         node.served().ifPresent(broker -> {

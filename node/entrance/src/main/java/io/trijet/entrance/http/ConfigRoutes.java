@@ -14,7 +14,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.name.SettingScope;
-import io.trijet.shard.activity.EventLog;
+import io.trijet.shard.activity.NodeEvents;
 import io.trijet.shard.state.ChangeEvents;
 import java.util.ArrayList;
 import java.util.Map;
@@ -91,7 +91,7 @@ final class ConfigRoutes {
     }
 
     private void change(ServerRequest request, String scope, SettingsChange change) {
-        ChangeLog.describe(request, EventLog.Kind.SETTING, ChangeEvents.text(scope, change.set(), change.removed()));
+        ChangeLog.describe(request, NodeEvents.Kind.SETTING, ChangeEvents.text(scope, change.set(), change.removed()));
         var remote =
                 new Address(request.remotePeer().host(), request.remotePeer().port());
         LOG.info(

@@ -16,7 +16,7 @@ import io.trijet.http.PageFiles;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.body.TopicProducers;
-import io.trijet.shard.activity.EventLog;
+import io.trijet.shard.activity.NodeEvents;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -208,7 +208,7 @@ final class ConsoleRoutes {
                 consumer,
                 id,
                 request.remotePeer().host());
-        ChangeLog.describe(request, EventLog.Kind.GROUP, "dead letters of group " + consumer + " redriven");
+        ChangeLog.describe(request, NodeEvents.Kind.GROUP, "dead letters of group " + consumer + " redriven");
         send(response, deadLetters.sendAgain(consumer, id, times.intValue()));
     }
 

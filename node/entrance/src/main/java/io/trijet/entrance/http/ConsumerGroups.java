@@ -29,11 +29,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Consumer groups for people: what each has yet to read, since when and why, and who is connected, in the whole
 /// cluster.
 final class ConsumerGroups {
+    /// For one page of the list: questions to members share their room with the requests that are forwarded for
+    /// clients.
+    private static final int MAX_QUESTIONS = 500;
     /// Retries last.
     private static final Comparator<ConsumedQueue> BY_TOPIC = Comparator.comparing(
                     (ConsumedQueue queue) -> Names.isRetryTopic(queue.topic()))
@@ -70,7 +75,13 @@ final class ConsumerGroups {
         var asked = part.page(part.sorted(found, orders)).stream()
                 .map(name -> questions(view, name))
                 .toList();
-        var answers = asked.stream().map(each -> new Answers(view, each, false)).toList();
+        int replicas = view.shards().stream()
+                .mapToInt(shard -> shard.replication().voters().now().size())
+                .sum();
+        var left = new AtomicInteger(MAX_QUESTIONS / Math.max(1, replicas));
+        var answers = asked.stream()
+                .map(each -> new Answers(view, each, isLate -> isLate && left.getAndDecrement() > 0))
+                .toList();
         var quotas = throttled.get();
         return new ConsumerList(
                 found.size(),
@@ -82,7 +93,7 @@ final class ConsumerGroups {
         var view = node.requiredView();
         require(view, group);
         var throttled = new MemberSurvey(cluster, view).ofThrottled();
-        return new Answers(view, questions(view, group), true).page(throttled.get());
+        return new Answers(view, questions(view, group), _ -> true).page(throttled.get());
     }
 
     static void require(NodeView view, String group) {
@@ -142,7 +153,8 @@ final class ConsumerGroups {
                 .map(message -> MessageCodec.storeTimestamp(message, 0));
     }
 
-    /// What the cluster says of one group. Unless `isWhole`, its replicas are asked only about a group that is late.
+    /// What the cluster says of one group. `asksReplicas` decides, by whether it is late, if they are asked about it
+    /// too.
     private final class Answers {
         private final NodeView view;
         private final String group;
@@ -152,7 +164,7 @@ final class ConsumerGroups {
         private final boolean isLate;
         private final Supplier<List<Reply<GroupActivity>>> activity;
 
-        Answers(NodeView view, Questions asked, boolean isWhole) {
+        Answers(NodeView view, Questions asked, Predicate<Boolean> asksReplicas) {
             this.view = view;
             group = asked.group;
             clients = asked.members.await().map(GroupClients::new);
@@ -163,7 +175,7 @@ final class ConsumerGroups {
                     .min(Comparator.naturalOrder());
             long lateMillis = node.known().parts().clock().wallMillis() - BacklogCounter.STUCK_AFTER.toMillis();
             isLate = oldestMillis.filter(millis -> millis <= lateMillis).isPresent();
-            activity = isWhole || isLate
+            activity = asksReplicas.test(isLate)
                     ? new MemberSurvey(cluster, view)
                             .ofReplicas(
                                     RequestCode.GET_GROUP_ACTIVITY, Fields.of("group", group), GroupActivity::fromJson)

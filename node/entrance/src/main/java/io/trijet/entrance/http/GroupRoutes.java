@@ -16,7 +16,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.MessageModel;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.json.JsonObject;
-import io.trijet.shard.activity.EventLog;
+import io.trijet.shard.activity.NodeEvents;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -134,7 +134,7 @@ final class GroupRoutes {
         rejectBroadcasting(group);
         ChangeLog.describe(
                 request,
-                EventLog.Kind.GROUP,
+                NodeEvents.Kind.GROUP,
                 "offsets of group " + group + " reset: "
                         + moves.stream().map(Move::toString).collect(Collectors.joining(", ")));
         var asked = new LinkedHashMap<String, ClusterQueries.Pending<Frame>>();
@@ -171,7 +171,7 @@ final class GroupRoutes {
         var group = group(request, body, List.of());
         if (!body.path("paused").isBoolean()) throw Problem.wrongParameter("paused is missing", "give true or false");
         boolean isPaused = body.path("paused").booleanValue();
-        ChangeLog.describe(request, EventLog.Kind.GROUP, "group " + group + (isPaused ? " paused" : " resumed"));
+        ChangeLog.describe(request, NodeEvents.Kind.GROUP, "group " + group + (isPaused ? " paused" : " resumed"));
         var shards = node.known().config().shards();
         var asked = new LinkedHashMap<String, ClusterQueries.Pending<Frame>>();
         node.known().catalog().groupOnEach(shards, group).forEach((shard, config) -> {

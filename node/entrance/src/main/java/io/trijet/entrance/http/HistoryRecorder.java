@@ -16,7 +16,7 @@ import io.trijet.protocol.body.NodeActivity;
 import io.trijet.protocol.body.ShardTotals;
 import io.trijet.protocol.name.Names;
 import io.trijet.shard.activity.Backlogs;
-import io.trijet.shard.activity.EventLog;
+import io.trijet.shard.activity.NodeEvents;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -86,7 +86,7 @@ final class HistoryRecorder implements AutoCloseable {
         var events = broker.parts().events();
         events.add(
                 events.startedMillis(),
-                EventLog.Kind.NODE,
+                NodeEvents.Kind.NODE,
                 broker.config().self().name() + " has started, version " + ProcessFacts.buildVersion(),
                 "");
         var watch = new MemberWatch(events);
@@ -96,7 +96,7 @@ final class HistoryRecorder implements AutoCloseable {
             if (isDue) dueNanos = Math.max(dueNanos + ClusterHistory.STEP.toNanos(), System.nanoTime());
             try {
                 look(broker, watch, kept, isDue);
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | AssertionError e) {
                 if (isDue && closed.getCount() > 0) LOG.warn("history has a gap", e);
             }
         } while (!isClosedSoon());

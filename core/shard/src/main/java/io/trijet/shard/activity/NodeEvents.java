@@ -10,7 +10,10 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// The last events that this node has seen since it started, for operators. Any thread.
-public final class EventLog {
+public final class NodeEvents {
+    /// Events that read the same are one if they lie so close.
+    public static final long SAME_WITHIN_MILLIS = 5_000;
+
     static final int MAX_EVENTS = 500;
     static final int MAX_CHARS = 500;
 
@@ -29,7 +32,7 @@ public final class EventLog {
     private final long startedMillis;
     private final AtomicReference<List<NodeActivity.Event>> events = new AtomicReference<>(List.of());
 
-    public EventLog(Clock clock) {
+    public NodeEvents(Clock clock) {
         this.clock = clock;
         startedMillis = clock.wallMillis();
     }
@@ -43,15 +46,23 @@ public final class EventLog {
         add(clock.wallMillis(), kind, text, who);
     }
 
-    /// `who` is empty for what nobody did.
+    /// `who` is empty for what nobody did. What repeats the last event at once is left out, so that a thousand dead
+    /// letters that are redriven do not push out all else.
     public void add(long atMillis, Kind kind, String text, String who) {
         events.updateAndGet(before -> {
+            if (!before.isEmpty() && repeats(before.getLast(), atMillis, text, who)) return before;
             long number = before.isEmpty() ? 1 : before.getLast().number() + 1;
             var after = new ArrayList<>(before.subList(before.size() < MAX_EVENTS ? 0 : 1, before.size()));
             after.add(new NodeActivity.Event(
                     number, atMillis, kind.name().toLowerCase(Locale.ROOT), cut(text), cut(who)));
             return after;
         });
+    }
+
+    private static boolean repeats(NodeActivity.Event last, long atMillis, String text, String who) {
+        return Math.abs(atMillis - last.atMillis()) < SAME_WITHIN_MILLIS
+                && last.text().equals(text)
+                && last.who().equals(who);
     }
 
     private static String cut(String text) {

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.shard.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.trijet.protocol.body.NodeActivity;
+import io.trijet.world.VirtualClock;
+import io.trijet.world.World;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class NodeEventsTest {
+    private final NodeEvents log = new NodeEvents(new VirtualClock(new World(1)));
+
+    @Test
+    void it_keeps_the_newest_events_and_the_beginning_of_each() {
+        for (int i = 0; i <= NodeEvents.MAX_EVENTS; i++)
+            log.add(NodeEvents.Kind.GROUP, "x".repeat(NodeEvents.MAX_CHARS + 1), "ann");
+
+        assertThat(log.after(0)).hasSize(NodeEvents.MAX_EVENTS).first().satisfies(event -> {
+            assertThat(event.number()).isEqualTo(2);
+            assertThat(event.text()).hasSize(NodeEvents.MAX_CHARS);
+        });
+        assertThat(log.after(NodeEvents.MAX_EVENTS)).hasSize(1);
+    }
+
+    @Test
+    void what_one_caller_repeats_at_once_is_one_event() {
+        for (var who : List.of("ann", "ann", "bob", "ann")) log.add(NodeEvents.Kind.GROUP, "redriven", who);
+
+        assertThat(log.after(0)).extracting(NodeActivity.Event::who).containsExactly("ann", "bob", "ann");
+    }
+}
