@@ -52,7 +52,9 @@ final class UnusualConsumers {
 
     /// Once nothing is sent any more, and the dead letters were copied.
     void requireAllAt(TestCluster cluster) throws Exception {
-        var admin = Connections.admin(cluster.namesrv());
+        // The others may have taken the addresses of the old name servers.
+        var nameServer = cluster.plan().nodes().getLast().namesrvAddress();
+        var admin = Connections.admin(nameServer);
         long stored = admin.topicStats(topic).values().stream()
                 .mapToLong(queue -> queue.maxOffset() - queue.minOffset())
                 .sum();
@@ -65,7 +67,7 @@ final class UnusualConsumers {
                         .mapToLong(TopicStats.QueueRange::maxOffset)
                         .sum())
                 .isEqualTo(BODIES.size());
-        try (var clients = new Clients(cluster.namesrv())) {
+        try (var clients = new Clients(nameServer)) {
             assertThat(clients.read(letters).awaitBodies(BODIES))
                     .allMatch(letter -> POISON.equals(letter.getProperty(PropertyNames.RETRY_TOPIC)));
         }
