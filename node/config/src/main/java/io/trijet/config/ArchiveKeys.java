@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.api.PemFile;
 import io.trijet.protocol.text.Units;
 import io.trijet.runtime.OwnersFile;
 import io.trijet.runtime.archive.ArchiveSettings;
 import io.trijet.runtime.archive.ArchiveSettings.Access;
+import io.trijet.runtime.archive.ArchiveSettings.Addressing;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +18,8 @@ import java.util.Optional;
 /// Keys for the archive to which the oldest messages of topics go that are kept longer than the log.
 final class ArchiveKeys {
     private static final String BUCKET = "[A-Za-z0-9._-]+";
+    private static final String HOST_LABEL = "[a-z0-9][a-z0-9-]{1,61}[a-z0-9]";
+    private static final String IP_ADDRESS = "[0-9.]+|\\[.*]";
     private static final String FORM = "expected s3://BUCKET/PREFIX or file:///DIRECTORY";
 
     static final Key<Optional<URI>> ARCHIVE = new Key<>(
@@ -30,6 +35,18 @@ final class ArchiveKeys {
             "",
             "storage other than Amazon's that speaks S3, as https://minio.example.com:9000",
             ArchiveKeys::endpoint);
+    static final Key<Addressing> ADDRESSING = new Key<>(
+            "archive-addressing",
+            "auto",
+            "virtual: requests go to BUCKET.HOST, as Alibaba OSS and Tencent COS require; path: to HOST/BUCKET; auto:"
+                    + " path with archive-endpoint, else virtual",
+            text -> Keys.choice(Addressing.class, text));
+    static final Key<Optional<Path>> TRUST = new Key<>(
+                    "archive-trust",
+                    "",
+                    "PEM file with the issuers of the storage's certificate; empty: the public ones",
+                    Keys::path)
+            .ofPath();
     static final Key<String> ACCESS_KEY = new Key<>(
             "archive-access-key",
             "",
@@ -42,7 +59,7 @@ final class ArchiveKeys {
     static final Key<Boolean> MACHINE = new Key<>(
             "archive-machine-identity",
             "false",
-            "without an access key, also ask AWS's address for the identity of this machine or container",
+            "without an access key, also ask AWS for the role of this pod's service account, this container or this machine",
             Keys::truth);
 
     static final Key<Duration> GRACE = new Key<>(
@@ -55,7 +72,7 @@ final class ArchiveKeys {
     private ArchiveKeys() {}
 
     static List<Key<?>> all() {
-        return List.of(ARCHIVE, REGION, ENDPOINT, ACCESS_KEY, SECRET_FILE, MACHINE, GRACE);
+        return List.of(ARCHIVE, REGION, ENDPOINT, ADDRESSING, TRUST, ACCESS_KEY, SECRET_FILE, MACHINE, GRACE);
     }
 
     /// Empty if there is no archive.
@@ -70,7 +87,35 @@ final class ArchiveKeys {
                 path.isEmpty() ? "" : path + "/",
                 values.get(REGION),
                 values.get(ENDPOINT),
+                addressing(values, place.get().getAuthority()),
+                issuers(values),
                 access(values)));
+    }
+
+    /// Where virtual-hosted style is impossible, the client library would use path style without a word.
+    private static Addressing addressing(Configuration values, String bucket) throws ConfigException {
+        var addressing = values.get(ADDRESSING);
+        if (addressing != Addressing.VIRTUAL) return addressing;
+        if (!bucket.matches(HOST_LABEL))
+            throw new ConfigException(ADDRESSING + " is virtual, but the bucket '" + bucket
+                    + "' cannot begin a host name: that takes 3 to 63 lower-case letters, digits and hyphens");
+        var host = values.get(ENDPOINT).map(URI::getHost).orElse("");
+        if (host.matches(IP_ADDRESS))
+            throw new ConfigException(
+                    ADDRESSING + " is virtual, so " + ENDPOINT + " needs a host name, not the address " + host);
+        return addressing;
+    }
+
+    private static List<X509Certificate> issuers(Configuration values) throws ConfigException {
+        var file = values.get(TRUST);
+        if (file.isEmpty()) return List.of();
+        if (values.get(ENDPOINT).map(URI::getScheme).orElse("https").equals("http"))
+            throw new ConfigException(TRUST + " is set, but " + ENDPOINT + " is not encrypted: write https://");
+        try {
+            return PemFile.read(file.get()).certificates();
+        } catch (IOException e) {
+            throw new ConfigException(TRUST + " cannot be used: " + e.getMessage(), e);
+        }
     }
 
     private static Access access(Configuration values) throws ConfigException {

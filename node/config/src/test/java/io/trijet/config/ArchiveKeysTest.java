@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.runtime.archive.ArchiveSettings;
 import io.trijet.runtime.archive.ArchiveSettings.Access;
+import io.trijet.runtime.archive.ArchiveSettings.Addressing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,46 @@ final class ArchiveKeysTest {
     void a_key_without_its_secret_is_refused() {
         assertThatThrownBy(() -> settings("archive", "s3://audits", "archive-access-key", "AKIA1"))
                 .hasMessageContaining("set both archive-access-key and archive-secret-file");
+    }
+
+    @Test
+    void the_addressing_style_follows_the_endpoint_unless_it_is_set() throws Exception {
+        var usual = (ArchiveSettings.Bucket) settings("archive", "s3://audits").orElseThrow();
+        assertThat(usual.addressing()).isEqualTo(Addressing.AUTO);
+        assertThat(usual.issuers()).isEmpty();
+        assertThat(virtual("audits-1250000000", "https://s3.example.com").addressing())
+                .isEqualTo(Addressing.VIRTUAL);
+        assertThatThrownBy(() -> settings("archive-addressing", "dns"))
+                .hasMessageContaining("expected auto, path or virtual");
+    }
+
+    private static ArchiveSettings.Bucket virtual(String bucket, String endpoint) throws ConfigException {
+        return (ArchiveSettings.Bucket)
+                settings("archive", "s3://" + bucket, "archive-endpoint", endpoint, "archive-addressing", "virtual")
+                        .orElseThrow();
+    }
+
+    @Test
+    void virtual_hosted_style_is_rejected_where_it_gives_no_host_name() {
+        for (var bucket : List.of("Audits", "my_audits", "my.audits"))
+            assertThatThrownBy(() -> virtual(bucket, "https://s3.example.com"))
+                    .hasMessageContaining("'" + bucket + "' cannot begin a host name");
+        for (var endpoint : List.of("http://127.0.0.1:9000", "http://[::1]:9000"))
+            assertThatThrownBy(() -> virtual("audits", endpoint))
+                    .hasMessageContaining("archive-endpoint needs a host name");
+    }
+
+    @Test
+    void issuers_that_cannot_be_read_or_would_not_be_checked_are_rejected() throws Exception {
+        var file =
+                Files.writeString(directory.resolve("ca.pem"), "no certificate").toString();
+        assertThatThrownBy(() -> settings("archive", "s3://audits", "archive-trust", file))
+                .hasMessageContainingAll("archive-trust cannot be used", file);
+        assertThatThrownBy(() -> settings("archive", "s3://audits", "archive-trust", file + ".absent"))
+                .hasMessageContainingAll("archive-trust cannot be used", file + ".absent");
+        assertThatThrownBy(() -> settings(
+                        "archive", "s3://audits", "archive-trust", file, "archive-endpoint", "http://127.0.0.1:9000"))
+                .hasMessageContaining("write https://");
     }
 
     @ParameterizedTest

@@ -4,18 +4,15 @@ package io.trijet.runtime.archive;
 import io.trijet.environment.Lane;
 import io.trijet.environment.Meter;
 import io.trijet.environment.ObjectStorage;
+import io.trijet.runtime.archive.ArchiveHealth.Operation;
 import io.trijet.runtime.metrics.ServerMetric;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /// Makes the calls of lanes on threads of its own, so that no lane waits for a disk elsewhere or the network.
 ///
@@ -28,10 +25,7 @@ public final class Archive implements ObjectStorage, AutoCloseable {
     private final Meter meter;
     private final ExecutorService readers;
     private final ExecutorService writers;
-    /// The last failure, until something succeeds.
-    private final AtomicReference<@Nullable Trouble> trouble = new AtomicReference<>();
-
-    private record Trouble(Instant since, String why) {}
+    private final ArchiveHealth health;
 
     private interface Work<T> {
         T get() throws IOException;
@@ -40,6 +34,7 @@ public final class Archive implements ObjectStorage, AutoCloseable {
     private Archive(Store store, Meter meter) {
         this.store = store;
         this.meter = meter;
+        health = new ArchiveHealth(store.place());
         readers = threads("archive-read", READERS);
         writers = threads("archive-write", WRITERS);
     }
@@ -60,7 +55,7 @@ public final class Archive implements ObjectStorage, AutoCloseable {
 
     @Override
     public void put(String name, Content content, Lane lane, Answer<Long> answer) {
-        call(writers, lane, answer, () -> {
+        call(Operation.UPLOAD, lane, answer, () -> {
             try (content) {
                 return store.put(name, content);
             }
@@ -69,28 +64,30 @@ public final class Archive implements ObjectStorage, AutoCloseable {
 
     @Override
     public void get(String name, long position, int bytes, Lane lane, Answer<MemorySegment> answer) {
-        call(readers, lane, answer, () -> MemorySegment.ofArray(store.get(name, position, bytes)));
+        call(Operation.READ, lane, answer, () -> MemorySegment.ofArray(store.get(name, position, bytes)));
     }
 
     @Override
     public void delete(String name, Lane lane, Answer<String> answer) {
-        call(writers, lane, answer, () -> {
+        call(Operation.DELETE, lane, answer, () -> {
             store.delete(name);
             return name;
         });
     }
 
-    private <T> void call(ExecutorService threads, Lane lane, Answer<T> answer, Work<T> work) {
+    private <T> void call(Operation operation, Lane lane, Answer<T> answer, Work<T> work) {
+        var threads = operation == Operation.READ ? readers : writers;
         try {
             threads.execute(() -> {
+                health.began(operation, Instant.now());
                 try {
                     var result = work.get();
-                    trouble.set(null);
+                    health.succeeded(operation);
                     lane.post(() -> answer.came(result));
                 } catch (IOException e) {
-                    failed(lane, answer, e);
+                    failed(operation, lane, answer, e);
                 } catch (RuntimeException e) {
-                    failed(lane, answer, new IOException(store.place() + " failed: " + e, e));
+                    failed(operation, lane, answer, new IOException(store.place() + " failed: " + e, e));
                 }
             });
         } catch (RejectedExecutionException _) {
@@ -98,24 +95,16 @@ public final class Archive implements ObjectStorage, AutoCloseable {
         }
     }
 
-    private void failed(Lane lane, Answer<?> answer, IOException why) {
+    private void failed(Operation operation, Lane lane, Answer<?> answer, IOException why) {
         meter.add(ServerMetric.ARCHIVE_CALLS_FAILED, 1);
-        trouble.accumulateAndGet(
-                new Trouble(Instant.now(), String.valueOf(why.getMessage())),
-                (before, now) -> before == null || now == null ? now : new Trouble(before.since, now.why));
+        health.failed(operation, String.valueOf(why.getMessage()), Instant.now());
         lane.post(() -> answer.failed(why));
     }
 
     /// What an operator has to see to: nothing is lost meanwhile, but old messages cannot be read, or stay on the
     /// nodes' disks. Any thread.
     public List<String> warnings() {
-        return Optional.ofNullable(trouble.get())
-                .map(known -> "the archive " + store.place() + " has failed for "
-                        + Duration.between(known.since, Instant.now()).toSeconds()
-                        + " s: old messages stay on the nodes' disks, and those in the archive cannot be read: "
-                        + known.why)
-                .stream()
-                .toList();
+        return health.warnings(Instant.now());
     }
 
     /// What is under way may end or not.

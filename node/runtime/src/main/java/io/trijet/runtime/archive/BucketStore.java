@@ -1,31 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.runtime.archive;
 
+import io.trijet.api.ApiTls;
 import io.trijet.environment.ObjectStorage.Content;
-import io.trijet.runtime.archive.ArchiveSettings.Access;
 import io.trijet.runtime.archive.ArchiveSettings.Bucket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.foreign.MemorySegment;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
@@ -33,7 +34,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /// Objects in a bucket of Amazon S3 or of a storage that speaks like it.
 ///
-/// The storage compares what it gets with a checksum (`Content-MD5`), which all such storages know.
+/// The storage compares what it gets with a checksum (`Content-MD5`), which all such storages know. The HTTP client is
+/// Apache's: the JDK's cannot end a write that blocks under TLS.
 final class BucketStore implements Store {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int RANGE_BEHIND_THE_END = 416;
@@ -43,41 +45,47 @@ final class BucketStore implements Store {
     private static final Duration CALL = Duration.ofMinutes(15);
 
     private final Bucket bucket;
+    private final SdkHttpClient http;
+    private final BucketCredentials credentials;
     private final S3Client client;
 
     BucketStore(Bucket bucket) {
+        this(bucket, System.getenv(), SystemDefaultDnsResolver.INSTANCE, SILENCE);
+    }
+
+    /// `uploadTimeout` is how long an upload may make no progress.
+    BucketStore(Bucket bucket, Map<String, String> environment, DnsResolver hosts, Duration uploadTimeout) {
         this.bucket = bucket;
+        http = new UploadTimeoutClient(httpClient(bucket.issuers(), hosts), uploadTimeout, System::nanoTime);
+        credentials = BucketCredentials.of(bucket, environment, http);
         var builder = S3Client.builder()
                 // In mode `auto` the library would ask the network where this machine is.
                 .defaultsMode(DefaultsMode.STANDARD)
                 .region(Region.of(bucket.region()))
-                .credentialsProvider(credentials(bucket.access()))
+                .credentialsProvider(credentials)
+                .forcePathStyle(bucket.isPathStyle())
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(options -> options.chunkedEncodingEnabled(false))
                 .overrideConfiguration(options -> options.apiCallTimeout(CALL))
-                .httpClientBuilder(UrlConnectionHttpClient.builder()
-                        .connectionTimeout(CONNECT)
-                        .socketTimeout(SILENCE));
-        // Their host names have no room for a bucket's name.
-        bucket.endpoint()
-                .ifPresent(endpoint -> builder.endpointOverride(endpoint).forcePathStyle(true));
+                .httpClient(http);
+        bucket.endpoint().ifPresent(builder::endpointOverride);
         client = builder.build();
     }
 
-    /// Only an operator who says so has the network asked for an identity.
-    static AwsCredentialsProvider credentials(Access access) {
-        return switch (access) {
-            case Access.Key(var id, var secret) ->
-                StaticCredentialsProvider.create(AwsBasicCredentials.create(id, secret));
-            case Access.Environment(boolean ofMachine)
-            when ofMachine -> DefaultCredentialsProvider.builder().build();
-            case Access.Environment _ ->
-                AwsCredentialsProviderChain.of(
-                        SystemPropertyCredentialsProvider.create(),
-                        EnvironmentVariableCredentialsProvider.create(),
-                        ProfileCredentialsProvider.create());
-        };
+    private static SdkHttpClient httpClient(List<X509Certificate> issuers, DnsResolver hosts) {
+        var builder = Apache5HttpClient.builder()
+                .dnsResolver(hosts)
+                .expectContinueEnabled(true)
+                .connectionTimeout(CONNECT)
+                .socketTimeout(SILENCE);
+        if (issuers.isEmpty()) return builder.build();
+        try {
+            return builder.tlsTrustManagersProvider(ApiTls.trusting(issuers)::getTrustManagers)
+                    .build();
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("this Java cannot trust the issuers in archive-trust", e);
+        }
     }
 
     @Override
@@ -93,13 +101,33 @@ final class BucketStore implements Store {
     public long put(String name, Content content) throws IOException {
         var digest = digest(content);
         return call(() -> {
+            upload(name, content, digest);
+            return client.headObject(request -> request.bucket(bucket.name()).key(key(name)))
+                    .contentLength();
+        });
+    }
+
+    private void upload(String name, Content content, String digest) {
+        try {
             client.putObject(
                     request -> request.bucket(bucket.name()).key(key(name)).contentMD5(digest),
                     RequestBody.fromContentProvider(
                             () -> new ContentStream(content), content.bytes(), "application/octet-stream"));
-            return client.headObject(request -> request.bucket(bucket.name()).key(key(name)))
-                    .contentLength();
-        });
+        } catch (SdkClientException e) {
+            if (!BucketError.isBrokenConnection(e)) throw e;
+            throw rejection(name).orElse(e);
+        }
+    }
+
+    /// A storage may reject a large upload by closing the connection. It answers a small request with its reason.
+    private Optional<SdkException> rejection(String name) {
+        try {
+            client.getObjectAsBytes(
+                    request -> request.bucket(bucket.name()).key(key(name)).range("bytes=0-0"));
+            return Optional.empty();
+        } catch (SdkException e) {
+            return Optional.of(e).filter(BucketError::concernsAllRequests);
+        }
     }
 
     private static String digest(Content content) throws IOException {
@@ -141,13 +169,15 @@ final class BucketStore implements Store {
         } catch (NoSuchKeyException e) {
             throw new IOException("there is no such object in " + place(), e);
         } catch (SdkException e) {
-            throw new IOException(place() + " refuses: " + e.getMessage(), e);
+            throw new IOException(BucketError.describe(place(), e), e);
         }
     }
 
     @Override
     public void close() {
         client.close();
+        credentials.close();
+        http.close();
     }
 
     /// The content from its beginning on.

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.runtime.archive;
+
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.SdkException;
+
+/// The message for a failed request to a bucket: the storage's own error code and text, and what to check.
+final class BucketError {
+    private static final int FORBIDDEN = 403;
+    /// The text comes from outside, and goes into the log and `/health/ready`.
+    static final int MAX_TEXT_CHARS = 500;
+
+    /// What a sound storage may answer to a read of an object that is missing: credentials that may not list are
+    /// denied.
+    private static final Set<String> OF_ONE_OBJECT = Set.of("NoSuchKey", "AccessDenied", "");
+
+    private BucketError() {}
+
+    static String describe(String place, SdkException error) {
+        if (!(error instanceof AwsServiceException rejected)) return place + " cannot be used: " + cause(error);
+        return place + " rejects the request: " + cause(error)
+                + remedy(rejected).map(remedy -> "; " + remedy).orElse("");
+    }
+
+    static boolean isBrokenConnection(SdkException error) {
+        for (Throwable each = error; each != null; each = each.getCause())
+            if (each instanceof SocketException) return !(each instanceof ConnectException);
+        return false;
+    }
+
+    /// True if the error of a read says why an upload fails, too.
+    static boolean concernsAllRequests(SdkException error) {
+        return error instanceof AwsServiceException rejected && !OF_ONE_OBJECT.contains(code(rejected));
+    }
+
+    static String cause(RuntimeException error) {
+        if (error instanceof AwsServiceException rejected) return answer(rejected);
+        for (Throwable each = error; each != null; each = each.getCause()) {
+            if (each instanceof UnknownHostException) return "unknown host " + line(each.getMessage());
+            if (each instanceof CertificateException || each instanceof SSLPeerUnverifiedException)
+                return "its certificate is not accepted (" + line(each.getMessage())
+                        + "); archive-trust names its issuer, and it must be for the host of the requests";
+        }
+        return line(error instanceof SdkException known ? known.rawMessage() : error.getMessage());
+    }
+
+    private static String answer(AwsServiceException rejected) {
+        var status = "HTTP " + rejected.statusCode();
+        if (code(rejected).isEmpty()) return status;
+        var text = Objects.requireNonNullElse(rejected.awsErrorDetails().errorMessage(), "");
+        return line(code(rejected) + " (" + status + ") " + text);
+    }
+
+    /// Empty if the answer has no body, as that to `HEAD`, or is not the storage's own.
+    private static String code(AwsServiceException rejected) {
+        var details = rejected.awsErrorDetails();
+        return details == null ? "" : Objects.requireNonNullElse(details.errorCode(), "");
+    }
+
+    private static Optional<String> remedy(AwsServiceException rejected) {
+        return switch (code(rejected)) {
+            case "NoSuchBucket" -> Optional.of("create the bucket, or check archive and archive-addressing");
+            case "SignatureDoesNotMatch" -> Optional.of("check the secret in archive-secret-file");
+            case "InvalidAccessKeyId" -> Optional.of("check archive-access-key");
+            case "AuthorizationHeaderMalformed", "PermanentRedirect" -> Optional.of("check archive-region");
+            case "SecondLevelDomainForbidden", "PathStyleDomainForbidden" ->
+                Optional.of("set archive-addressing = virtual");
+            case "RequestTimeTooSkewed" -> Optional.of("check this machine's clock");
+            case "AccessDenied", "" ->
+                Optional.of("the credentials must allow reading, writing and deleting below the prefix")
+                        .filter(_ -> rejected.statusCode() == FORBIDDEN);
+            default -> Optional.empty();
+        };
+    }
+
+    private static String line(@Nullable String text) {
+        var line = String.valueOf(text).replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+        return line.length() <= MAX_TEXT_CHARS ? line : line.substring(0, MAX_TEXT_CHARS) + "...";
+    }
+}
