@@ -68,7 +68,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <rocketmq.version>5.5.0</rocketmq.version>
     <rocketmq.grpc.version>5.2.2</rocketmq.grpc.version>
-    <snakeyaml.version>2.0</snakeyaml.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
 
     <junit.version>6.1.3</junit.version>
     <s3proxy.version>4.1.0</s3proxy.version>

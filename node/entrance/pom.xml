@@ -12,11 +12,20 @@
     <dependency><groupId>io.trijet</groupId><artifactId>http</artifactId></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>session</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-haproxy</artifactId><version>${netty.version}</version></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId><version>${netty.version}</version></dependency>
+    <dependency>
+      <groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId><version>${netty.version}</version>
+      <exclusions><exclusion><groupId>io.netty</groupId><artifactId>netty-codec-compression</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
-    <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-sse</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>
+    <dependency>
+      <groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId>
+      <exclusions>
+        <!-- Exemplars from OpenTelemetry's traces, which a node does not have. -->
+        <exclusion><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-tracer-otel</artifactId></exclusion>
+        <exclusion><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-tracer-otel-agent</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
