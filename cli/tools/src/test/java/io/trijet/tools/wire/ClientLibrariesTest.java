@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.apache.rocketmq.acl.common.AclClientRPCHook;
@@ -30,8 +31,8 @@ final class ClientLibrariesTest {
         var message = new MessageExt();
         message.setTopic("orders");
         message.setBody("hello".repeat(100).getBytes(UTF_8));
-        message.setBornHost(new InetSocketAddress("127.0.0.1", 1));
-        message.setStoreHost(new InetSocketAddress("127.0.0.1", 2));
+        message.setBornHost(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
+        message.setStoreHost(new InetSocketAddress(InetAddress.getLoopbackAddress(), 2));
         message.setSysFlag(MessageSysFlag.COMPRESSED_FLAG | type.getCompressionFlag());
         var stored = MessageDecoder.encode(message, true);
         assertThat(stored.length).isLessThan(message.getBody().length);
