@@ -130,6 +130,11 @@ public final class Keys {
             text -> choice(Joining.class, text));
     public static final Key<Address> HTTP_LISTEN =
             key("http-listen", "127.0.0.1:8071", "control API, health and metrics", Address::parse);
+    public static final Key<Optional<Address>> HEALTH_LISTEN = key(
+            "health-listen",
+            "",
+            "where probes get the status codes of /health/live and /health/ready without a user or TLS; empty: nowhere",
+            Keys::address);
     public static final Key<String> BROKER_HOST = key(
                     "broker-host", "", "host told to clients; default: the host of broker-listen", String::strip)
             .alias("brokerIP1");

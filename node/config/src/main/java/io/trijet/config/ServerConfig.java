@@ -51,6 +51,7 @@ public record ServerConfig(
             Optional<ClientAddress> grpc,
             Optional<Address> nameServer,
             Address http,
+            Optional<Address> health,
             Set<String> openPages,
             boolean trustsLocalCallers) {
         public Listening {
@@ -204,6 +205,7 @@ public record ServerConfig(
                 grpc(values, broker),
                 values.get(Keys.NAMESRV_LISTEN),
                 values.get(Keys.HTTP_LISTEN),
+                values.get(Keys.HEALTH_LISTEN),
                 values.get(AccessKeys.HTTP_OPEN),
                 values.get(AccessKeys.HTTP_TRUST_LOCAL));
     }
@@ -223,6 +225,7 @@ public record ServerConfig(
         var taken = new HashSet<Integer>();
         var others = new HashSet<Integer>();
         taken.add(values.get(Keys.HTTP_LISTEN).port());
+        values.get(Keys.HEALTH_LISTEN).ifPresent(listen -> taken.add(listen.port()));
         values.get(Keys.NAMESRV_LISTEN).ifPresent(listen -> taken.add(listen.port()));
         values.get(Keys.MEMBER_LISTEN).ifPresent(listen -> taken.add(listen.port()));
         for (var member : members.entrySet()) {

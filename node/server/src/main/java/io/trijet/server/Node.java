@@ -8,6 +8,7 @@ import io.trijet.config.ConfigException;
 import io.trijet.config.ServerConfig;
 import io.trijet.entrance.grpc.GrpcPort;
 import io.trijet.entrance.http.ControlApi;
+import io.trijet.entrance.http.HealthPort;
 import io.trijet.entrance.http.NodeQueries;
 import io.trijet.entrance.http.ProcessFacts;
 import io.trijet.entrance.metrics.Meters;
@@ -94,6 +95,8 @@ public final class Node implements AutoCloseable {
     private final List<EventLoopLane> lanes = new CopyOnWriteArrayList<>();
     /// Answers a watchdog's probes; empty until the data directory is locked. Written like `member`.
     private Optional<LivenessSocket> liveness = Optional.empty();
+    /// Empty without `health-listen`. Written like `member`.
+    private Optional<HealthPort> health = Optional.empty();
     /// Clients are accepted, so HTTP requests about the broker can be answered.
     private volatile boolean serving;
 
@@ -199,6 +202,8 @@ public final class Node implements AutoCloseable {
         QuotaMetrics.register(
                 registry, () -> node.broker().map(BrokerNode::quotaExcesses).orElse(List.of()));
         try {
+            var probes = config.listening().health();
+            if (probes.isPresent()) node.health = Optional.of(new HealthPort(probes.get(), queries, meter));
             node.member = network.listen();
             node.beginning.await(environment);
             ChangedSettings.follow(config);
@@ -400,6 +405,7 @@ public final class Node implements AutoCloseable {
         listener.close();
 
         http.close();
+        health.ifPresent(HealthPort::close);
         network.close();
         tls.close();
         broker().ifPresent(BrokerNode::close);

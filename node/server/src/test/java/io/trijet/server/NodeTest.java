@@ -588,6 +588,30 @@ class NodeTest {
     }
 
     @Test
+    void the_health_port_returns_the_status_of_both_probes_and_nothing_else() throws Exception {
+        node.close();
+        disk.close();
+        flags.put("health-listen", "127.0.0.1:" + FreePort.next());
+        launch();
+
+        assertThat(probe("/health/live")).isEqualTo("200");
+        assertThat(probe("/health/ready")).isEqualTo("200");
+        for (var page : List.of("/", "/metrics", "/v1/node", "/console"))
+            assertThat(probe(page)).as(page).startsWith("404");
+
+        assertThat(node.drain()).isTrue();
+        Awaitility.await().until(() -> probe("/health/ready").equals("503"));
+        assertThat(probe("/health/live")).isEqualTo("200");
+    }
+
+    /// The status code, followed by the body.
+    private String probe(String path) throws IOException, InterruptedException {
+        var uri = URI.create("http://" + flags.get("health-listen") + path);
+        var response = client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+        return response.statusCode() + response.body();
+    }
+
+    @Test
     void a_placeholder_is_neither_the_first_users_secret_nor_that_of_a_new_cluster() throws Exception {
         var file = Files.createFile(
                 directory.resolve("secret"),

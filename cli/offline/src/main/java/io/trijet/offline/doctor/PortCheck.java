@@ -34,6 +34,7 @@ final class PortCheck {
         if (config.memberAddresses().members().size() > 1)
             addresses.put("members", config.memberAddresses().listen());
         addresses.put("HTTP", listening.http());
+        listening.health().ifPresent(address -> addresses.put("probes", address));
         return addresses;
     }
 
