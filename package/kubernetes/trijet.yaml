@@ -27,15 +27,14 @@ metadata:
   labels: { app: trijet }
 data:
   trijet.conf: |
-    mode = raft
-    members = trijet-0@trijet-0.trijet:10912,trijet-1@trijet-1.trijet:10912,trijet-2@trijet-2.trijet:10912
-    join = auto
-    secret-file = /run/trijet/secret
     broker-listen = 0.0.0.0:10911
-    namesrv-listen = 0.0.0.0:9876
     grpc-listen = 0.0.0.0:8081
     http-listen = 0.0.0.0:8071
-    retention = 72h
+    join = auto
+    members = trijet-0@trijet-0.trijet:10912,trijet-1@trijet-1.trijet:10912,trijet-2@trijet-2.trijet:10912
+    mode = raft
+    namesrv-listen = 0.0.0.0:9876
+    secret-file = /run/trijet/secret
 ---
 # Two of three must run: whoever empties a machine waits for the third. It does not hold for updates (see updateStrategy).
 apiVersion: policy/v1
@@ -55,6 +54,7 @@ metadata:
   labels: { app: trijet }
 spec:
   serviceName: trijet
+  # Change it here, never with 'kubectl scale': the next apply would delete all additional pods at once.
   replicas: 3
   # A cluster forms only once all run.
   podManagementPolicy: Parallel
@@ -69,7 +69,13 @@ spec:
       terminationGracePeriodSeconds: 120
       # Else a Service called trijet-broker would set TRIJET_BROKER_PORT, which is a setting of the node.
       enableServiceLinks: false
-      securityContext: { runAsUser: 10911, runAsGroup: 10911, fsGroup: 10911, runAsNonRoot: true }
+      securityContext:
+        runAsUser: 10911
+        runAsGroup: 10911
+        runAsNonRoot: true
+        fsGroup: 10911
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -83,16 +89,25 @@ spec:
           labelSelector:
             matchLabels: { app: trijet }
       initContainers:
-        # The secret has to belong to the node's user alone.
+        # Copies secrets, which only the node's user may read, and the configuration, which must not change under a pod
+        # that still has the previous image and volumes.
         - name: secret
           image: trijet:0.2.0
-          command: ["bash", "-c", "umask 077; printf '%s\\n' \"$(</secret/secret)\" > /run/trijet/secret"]
+          command:
+            - bash
+            - -ec
+            - umask 077; for file in /mnt/files/*; do text=$(<"$file"); printf '%s\n' "$text" >"/run/trijet/${file##*/}"; done
+          securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
+          resources:
+            requests: { cpu: "1", memory: 2Gi }
+            limits: { memory: 2Gi }
           volumeMounts:
-            - { name: secret, mountPath: /secret, readOnly: true }
+            - { name: files, mountPath: /mnt/files, readOnly: true }
             - { name: run, mountPath: /run/trijet }
       containers:
         - name: trijet
           image: trijet:0.2.0
+          securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
           env:
             - name: TRIJET_NODE
               valueFrom:
@@ -133,15 +148,19 @@ spec:
             limits: { memory: 2Gi }
           volumeMounts:
             - { name: data, mountPath: /var/lib/trijet }
-            - { name: config, mountPath: /etc/trijet }
+            - { name: run, mountPath: /etc/trijet, readOnly: true }
             - { name: run, mountPath: /run/trijet }
+            - { name: tmp, mountPath: /tmp }
       volumes:
-        - name: config
-          configMap: { name: trijet }
-        - name: secret
-          secret: { secretName: trijet }
+        - name: files
+          projected:
+            sources:
+              - configMap: { name: trijet }
+              - secret: { name: trijet, items: [{ key: secret, path: secret }] }
         - name: run
           emptyDir: { medium: Memory }
+        - name: tmp
+          emptyDir: {}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,12 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
-# The image that './trijet package --image' makes, in your registry.
+# The image that './trijet package --image' builds, in your registry.
 image: trijet:0.2.0
+# Empty: the default of Kubernetes.
+imagePullPolicy: ""
+# For example [{name: registry}].
+imagePullSecrets: []
 
-# Nodes with which the cluster is formed: 3, or 5 if two may fail at once. Never changed afterwards.
+# Nodes that form the cluster: 3, or 5 to tolerate two failures. It cannot be changed later.
 initialNodes: 3
-# Nodes that run. More than initialNodes join the cluster by themselves; before fewer run, take the last ones out with
-# 'trijet node remove'.
+# Nodes that run. Those beyond initialNodes join the cluster by themselves. Change it here, never with 'kubectl scale'.
 nodes: 3
+# Nodes that 'trijet node remove' has taken out, for example [trijet-3, trijet-4]. A smaller 'nodes' is rejected unless
+# every pod that it deletes is listed here.
+removedNodes: []
 
 # The Service RELEASE-clients, which routes then name instead of the pods: clients need no new route after a failover.
 oneAddress:
@@ -17,10 +23,25 @@ oneAddress:
   host: ""
   annotations: {}
 
-# Lines of the nodes' configuration file (docs/configuration.md).
-settings:
-  retention: 72h
+# Keys of the nodes' configuration file (docs/configuration.md), for example {retention: 168h}. They override the
+# chart's own. Ports of pods and Services follow the keys that end in -listen.
+settings: {}
 
+# The Secret whose key 'secret' all nodes share. The chart does not create it. Empty: it has the release's name.
+secretName: ""
+
+# Settings that name a text file, each with the Secret that holds it. A pod gets a private copy when it starts:
+#   first-user-file: {secretName: trijet-admin, key: admin.yml}
+secretFiles: {}
+
+tls:
+  # A Secret with tls.crt and tls.key, as cert-manager creates it. Nodes load a renewed certificate without a restart.
+  # It must be valid for *.RELEASE and for the host of oneAddress, which clients that check the host need.
+  secretName: ""
+  # Its key with the issuer's certificate, for tls-trust and for commands in the pods. Empty: it has none.
+  caKey: ca.crt
+
+# Kubernetes cannot change either in a StatefulSet. docs/deploy.md shows how to enlarge the volumes.
 storage:
   size: 100Gi
   # Empty: the default class.
@@ -30,5 +51,28 @@ resources:
   requests: { cpu: "1", memory: 2Gi }
   limits: { memory: 2Gi }
 
-# The Secret whose key 'secret' all nodes share. Empty: it has the release's name.
-secretName: ""
+serviceAccount:
+  create: false
+  # Empty: the release's name if it is created, else the namespace's default.
+  name: ""
+  annotations: {}
+
+# Fields that override the chart's own, which pass Pod Security 'restricted'. "" removes a field.
+podSecurityContext: {}
+securityContext: {}
+
+# The rest is written as in a pod's specification.
+# For example [{name: TRIJET_NODE_HEAP, value: 1g}]. A variable replaces the chart's own of that name.
+env: []
+envFrom: []
+podAnnotations: {}
+podLabels: {}
+priorityClassName: ""
+nodeSelector: {}
+tolerations: []
+# Without a podAntiAffinity of your own, no two pods share a machine.
+affinity: {}
+# Empty: spread over the zones where possible.
+topologySpreadConstraints: []
+extraVolumes: []
+extraVolumeMounts: []

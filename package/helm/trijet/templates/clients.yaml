@@ -7,16 +7,20 @@ metadata:
   name: {{ .Release.Name }}-clients
   labels: { app: {{ .Release.Name }} }
   {{- with .Values.oneAddress.annotations }}
-  annotations: {{- toYaml . | nindent 4 }}
+  annotations: {{- include "trijet.strings" . | nindent 4 }}
   {{- end }}
 spec:
   type: {{ .Values.oneAddress.type }}
   selector: { app: {{ .Release.Name }} }
   ports:
-    - { name: namesrv, port: 9876 }
-    - { name: grpc, port: 8081 }
+    {{- range $port := include "trijet.ports" . | fromJsonArray }}
+    {{- if has .name (list "namesrv" "grpc") }}
+    - { name: {{ .name }}, port: {{ .port }} }
+    {{- else if eq .name "broker" }}
     # Also for the broker names that the cluster may get later.
     {{- range $i := until 18 }}
-    - { name: broker-{{ add 1 $i }}, port: {{ add 10911 (mul 100 $i) }} }
+    - { name: broker-{{ add 1 $i }}, port: {{ add $port.port (mul 100 $i) }} }
+    {{- end }}
+    {{- end }}
     {{- end }}
 {{- end }}

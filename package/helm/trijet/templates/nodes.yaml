@@ -1,4 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
+{{- include "trijet.check" . }}
+{{- $probed := include "trijet.port" (get (include "trijet.settings" . | fromJson) "health-listen") | empty | ternary "http" "health" }}
+{{- $certificate := (.Values.tls | default dict).secretName }}
+{{- $ofPod := dict "runAsUser" 10911 "runAsGroup" 10911 "runAsNonRoot" true "fsGroup" 10911 "fsGroupChangePolicy" "OnRootMismatch"
+      "seccompProfile" (dict "type" "RuntimeDefault") }}
+{{- $ofContainer := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) }}
+{{- $securityContext := include "trijet.overridden" (list $ofContainer .Values.securityContext) }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -15,63 +22,96 @@ spec:
     matchLabels: { app: {{ .Release.Name }} }
   template:
     metadata:
-      labels: { app: {{ .Release.Name }} }
+      labels: {{- include "trijet.strings" (merge (dict "app" .Release.Name) (.Values.podLabels | default dict)) | nindent 8 }}
+      {{- with .Values.podAnnotations }}
+      annotations: {{- include "trijet.strings" . | nindent 8 }}
+      {{- end }}
     spec:
       terminationGracePeriodSeconds: 120
       # Else a Service called trijet-broker would set TRIJET_BROKER_PORT, which is a setting of the node.
       enableServiceLinks: false
-      securityContext: { runAsUser: 10911, runAsGroup: 10911, fsGroup: 10911, runAsNonRoot: true }
+      securityContext: {{- include "trijet.overridden" (list $ofPod .Values.podSecurityContext) | nindent 8 }}
+      {{- with include "trijet.serviceAccountName" . }}
+      serviceAccountName: {{ . }}
+      {{- end }}
+      {{- with .Values.imagePullSecrets }}
+      imagePullSecrets:
+        {{- range . }}
+        - {{ kindIs "map" . | ternary . (dict "name" .) | toJson }}
+        {{- end }}
+      {{- end }}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ . }}
+      {{- end }}
+      {{- with .Values.nodeSelector }}
+      nodeSelector: {{- include "trijet.strings" . | nindent 8 }}
+      {{- end }}
+      {{- with .Values.tolerations }}
+      tolerations: {{- toYaml . | nindent 8 }}
+      {{- end }}
       affinity:
+        {{- with .Values.affinity }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+        {{- if not (hasKey (.Values.affinity | default dict) "podAntiAffinity") }}
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels: { app: {{ .Release.Name }} }
+        {{- end }}
       topologySpreadConstraints:
+        {{- with .Values.topologySpreadConstraints }}
+        {{- toYaml . | nindent 8 }}
+        {{- else }}
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: { app: {{ .Release.Name }} }
+        {{- end }}
       initContainers:
-        # The secret has to belong to the node's user alone.
+        # Copies secrets, which only the node's user may read, and the configuration, which must not change under a pod
+        # that still has the previous image and volumes.
         - name: secret
           image: {{ .Values.image }}
-          command: ["bash", "-c", "umask 077; printf '%s\\n' \"$(</secret/secret)\" > /run/trijet/secret"]
+          {{- with .Values.imagePullPolicy }}
+          imagePullPolicy: {{ . }}
+          {{- end }}
+          command:
+            - bash
+            - -ec
+            - umask 077; for file in /mnt/files/*; do text=$(<"$file"); printf '%s\n' "$text" >"/run/trijet/${file##*/}"; done
+          securityContext: {{- $securityContext | nindent 12 }}
+          resources: {{- toYaml .Values.resources | nindent 12 }}
           volumeMounts:
-            - { name: secret, mountPath: /secret, readOnly: true }
+            - { name: files, mountPath: /mnt/files, readOnly: true }
             - { name: run, mountPath: /run/trijet }
       containers:
         - name: trijet
           image: {{ .Values.image }}
-          env:
-            - name: TRIJET_NODE
-              valueFrom:
-                fieldRef: { fieldPath: metadata.name }
-            # For a node that joins the cluster later: where the others find it.
-            - name: TRIJET_MEMBER_ADDRESS
-              value: $(TRIJET_NODE).{{ .Release.Name }}:10912
-            # What clients are told. The pod's name would do, but DNS may not know it yet, or have the address before.
-            - name: TRIJET_BROKER_HOST
-              valueFrom:
-                fieldRef: { fieldPath: status.podIP }
-            # Kubernetes copies this label from the machine since 1.35; before that it is empty.
-            - name: TRIJET_ZONE
-              valueFrom:
-                fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" }
+          {{- with .Values.imagePullPolicy }}
+          imagePullPolicy: {{ . }}
+          {{- end }}
+          {{- with include "trijet.commandVariables" . | fromJson }}
+          command: [env, {{ range keys . | sortAlpha }}-u, {{ . }}, {{ end }}/usr/bin/start-node]
+          {{- end }}
+          securityContext: {{- $securityContext | nindent 12 }}
+          env: {{- include "trijet.env" . | nindent 12 }}
+          {{- with .Values.envFrom }}
+          envFrom: {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
-            - { name: namesrv, containerPort: 9876 }
-            - { name: broker, containerPort: 10911 }
-            - { name: grpc, containerPort: 8081 }
-            - { name: members, containerPort: 10912 }
-            - { name: http, containerPort: 8071 }
+            {{- range include "trijet.ports" . | fromJsonArray }}
+            - { name: {{ .name }}, containerPort: {{ .port }} }
+            {{- end }}
           # Ready: in sync, and every broker name has a leader.
           readinessProbe:
-            httpGet: { path: /health/ready, port: http }
+            httpGet: { path: /health/ready, port: {{ $probed }} }
             periodSeconds: 2
             timeoutSeconds: 2
           livenessProbe:
-            httpGet: { path: /health/live, port: http }
+            httpGet: { path: /health/live, port: {{ $probed }} }
             initialDelaySeconds: 60
             periodSeconds: 10
             timeoutSeconds: 5
@@ -82,15 +122,36 @@ spec:
           resources: {{- toYaml .Values.resources | nindent 12 }}
           volumeMounts:
             - { name: data, mountPath: /var/lib/trijet }
-            - { name: config, mountPath: /etc/trijet }
+            - { name: run, mountPath: /etc/trijet, readOnly: true }
             - { name: run, mountPath: /run/trijet }
+            - { name: tmp, mountPath: /tmp }
+            {{- if $certificate }}
+            - { name: tls, mountPath: /run/tls, readOnly: true }
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
       volumes:
-        - name: config
-          configMap: { name: {{ .Release.Name }} }
-        - name: secret
-          secret: { secretName: {{ .Values.secretName | default .Release.Name }} }
+        - name: files
+          projected:
+            sources:
+              - configMap: { name: {{ .Release.Name }} }
+              - secret: { name: {{ include "trijet.secretName" . }}, items: [{ key: secret, path: secret }] }
+              {{- range $key, $file := .Values.secretFiles }}
+              - secret: { name: {{ quote $file.secretName }}, items: [{ key: {{ quote $file.key }}, path: {{ $key }} }] }
+              {{- end }}
         - name: run
           emptyDir: { medium: Memory }
+        - name: tmp
+          emptyDir: {}
+        {{- with $certificate }}
+        # Not copied, so that a renewed certificate reaches the running node.
+        - name: tls
+          secret: { secretName: {{ quote . }} }
+        {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -101,4 +162,4 @@ spec:
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.storage.size }}
+            storage: {{ include "trijet.text" .Values.storage.size }}

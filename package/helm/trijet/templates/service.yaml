@@ -10,8 +10,6 @@ spec:
   publishNotReadyAddresses: true
   selector: { app: {{ .Release.Name }} }
   ports:
-    - { name: namesrv, port: 9876 }
-    - { name: broker, port: 10911 }
-    - { name: grpc, port: 8081 }
-    - { name: members, port: 10912 }
-    - { name: http, port: 8071 }
+    {{- range include "trijet.ports" . | fromJsonArray }}
+    - { name: {{ .name }}, port: {{ .port }} }
+    {{- end }}

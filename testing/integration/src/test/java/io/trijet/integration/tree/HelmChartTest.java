@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /// The Helm chart, as Helm itself reads it. With its default values it makes what `kubernetes/trijet.yaml` has, which
@@ -19,6 +20,9 @@ import org.yaml.snakeyaml.Yaml;
 final class HelmChartTest {
     private static final Path PACKAGE = SourceTree.root().resolve("package");
     private static final Helm CHART = new Helm(PACKAGE.resolve("helm/trijet"));
+
+    @TempDir
+    Path directory;
 
     /// The objects by their kind.
     private static Map<String, Object> objects(String yaml) {
@@ -28,8 +32,8 @@ final class HelmChartTest {
         return objects;
     }
 
-    private static TemplateCommand release() {
-        return CHART.template().withName("trijet").withKubeVersion("1.30.0");
+    private TemplateCommand release() throws IOException {
+        return OfflineChart.release(directory);
     }
 
     private static String configuration(String yaml) {
@@ -50,19 +54,20 @@ final class HelmChartTest {
     }
 
     @Test
-    void more_nodes_than_the_cluster_was_formed_with_wait_to_be_added() {
+    void more_nodes_than_the_cluster_was_formed_with_wait_to_be_added() throws IOException {
         var grown =
                 release().set("nodes", 5).set("settings.max-message", "8MiB").call();
         assertThat(grown).contains("replicas: 5");
         assertThat(configuration(grown))
-                .contains("trijet-2@trijet-2.trijet:10912\n", "retention = 72h\n", "max-message = 8MiB\n")
+                .contains("trijet-2@trijet-2.trijet:10912\n", "max-message = 8MiB\n")
                 .doesNotContain("trijet-3@");
-        assertThat(configuration(release().set("initialNodes", 5).call()))
+        assertThat(configuration(
+                        release().set("initialNodes", 5).set("nodes", 5).call()))
                 .contains(",trijet-4@trijet-4.trijet:10912\n");
     }
 
     @Test
-    void one_address_is_a_service_with_a_port_for_every_broker_name_and_routes_name_it() {
+    void one_address_is_a_service_with_a_port_for_every_broker_name_and_routes_name_it() throws IOException {
         var inside =
                 release().withNamespace("shop").set("oneAddress.enabled", true).call();
         var outside = release()
