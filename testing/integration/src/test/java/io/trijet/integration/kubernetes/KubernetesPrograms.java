@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.integration.kubernetes;
+
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.trijet.harness.cluster.ShortProcess;
+import io.trijet.harness.machine.UserCache;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Installs Kubernetes, etcd and Helm from conda-forge into the user's cache, once for each set of versions.
+final class KubernetesPrograms {
+    private static final List<String> PACKAGES =
+            List.of("kubernetes-server=1.34.3", "kubernetes-client=1.34.3", "kubernetes-helm=4.2.0", "etcd=3.4.16");
+
+    private KubernetesPrograms() {}
+
+    /// The directory with the programs. Skips the test, with the reason, where they cannot be installed.
+    static Path directory() throws IOException, InterruptedException {
+        var cache = Files.createDirectories(UserCache.directory().resolve("kubernetes"));
+        var prefix = cache.resolve(Integer.toHexString(PACKAGES.hashCode()));
+        try (var lock = FileChannel.open(cache.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var _ = lock.lock()) {
+            if (!Files.exists(prefix.resolve("complete"))) install(prefix);
+        }
+        return prefix.resolve("bin");
+    }
+
+    private static void install(Path prefix) throws IOException, InterruptedException {
+        var missing = "Kubernetes is not tested: " + String.join(" ", PACKAGES) + " from conda-forge";
+        var installer = installer().orElseGet(() -> abort(missing + " need micromamba, mamba or conda on the PATH"));
+        // What an interrupted installation has left.
+        ShortProcess.require("rm", "-rf", prefix.toString());
+        var line = new ArrayList<>(List.of(installer.toString(), "create", "--yes", "--quiet"));
+        line.addAll(List.of("--prefix", prefix.toString(), "--override-channels", "--channel", "conda-forge"));
+        line.addAll(PACKAGES);
+        var installed = ShortProcess.run(line, Duration.ofMinutes(5));
+        if (!installed.isDone())
+            abort(missing + " could not be installed: " + installed.said().replaceAll("\\s+", " "));
+        Files.createFile(prefix.resolve("complete"));
+    }
+
+    private static Optional<Path> installer() {
+        var places = List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1));
+        return Stream.of("micromamba", "mamba", "conda")
+                .flatMap(name -> places.stream().map(place -> Path.of(place, name)))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+}
