@@ -131,7 +131,8 @@ final class PodProcess {
         var line = new ArrayList<>(List.of(
                 "env",
                 "-i",
-                "container=test",
+                // On loopback a node would trust every caller; in a pod it trusts none.
+                "TRIJET_HTTP_TRUST_LOCAL=false",
                 "PATH=" + directory.resolve("bin") + ":" + System.getenv("PATH"),
                 "JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=" + directory.resolve("hosts"),
                 translated("TRIJET_CONFIG=/etc/trijet/trijet.conf"),
