@@ -4,6 +4,7 @@ package io.trijet.integration.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.trijet.integration.cluster.CondaPrograms;
 import io.trijet.integration.tree.SourceTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,10 @@ import tools.jackson.databind.json.JsonMapper;
 /// control plane. Every test has a namespace of its own that enforces Pod Security `restricted`.
 @Tag("long")
 final class KubernetesTest {
+    private static final CondaPrograms PROGRAMS = new CondaPrograms(
+            "Kubernetes",
+            List.of("kubernetes-server=1.34.3", "kubernetes-client=1.34.3", "kubernetes-helm=4.2.0", "etcd=3.4.16"));
+
     private static final String INSTALL = "helm install trijet package/helm/trijet ";
     private static final String UPGRADE = "helm upgrade trijet package/helm/trijet ";
     private static final String NEXT = "trijet:next";
@@ -41,7 +46,7 @@ final class KubernetesTest {
     @BeforeEach
     void open() throws Exception {
         if (plane == null) {
-            plane = new ControlPlane(KubernetesPrograms.directory(), directory);
+            plane = new ControlPlane(PROGRAMS.directory(), directory);
             plane.start();
         }
         terminal = plane.newNamespace();
