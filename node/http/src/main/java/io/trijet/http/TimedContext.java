@@ -70,8 +70,9 @@ final class TimedContext implements ConnectionContext {
 
     /// Null at the end of the stream, as the library expects it.
     private byte @Nullable [] read() {
+        // What is left of a last request is a body that its route did not read.
+        if (isLast && awaitsRequest.getAsBoolean()) return null;
         if (!awaitsRequest.getAsBoolean() || reader.available() > 0) return receive();
-        if (isLast) return null;
         var start = RequestStart.NOTHING;
         do {
             var more = receive();

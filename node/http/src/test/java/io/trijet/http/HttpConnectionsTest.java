@@ -205,6 +205,17 @@ class HttpConnectionsTest {
         assertThat(hear(slow, "never")).startsWith("HTTP/1.1 200").endsWith("\r\n\r\nsmall");
     }
 
+    /// Proxies ask so. A body that is taken for a request would lack their headers, and pass for a local one.
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", WHOLE})
+    void a_last_request_ends_the_connection_also_if_its_body_was_not_read(String body) throws Exception {
+        start(new Limits(10, LONG, LONG, LONG, 1));
+        var head = "POST /missing HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + body.length();
+        assertThat(hear(say(head + "\r\n\r\n" + body), "never"))
+                .startsWith("HTTP/1.1 404")
+                .doesNotContain("HTTP/1.1 200");
+    }
+
     @Test
     void http_1_0_gets_no_chunks() throws Exception {
         start(new Limits(10, LONG, LONG, LONG, 1));
