@@ -20,11 +20,19 @@ public final class AccessRule {
     private static final Pattern LITERAL = Pattern.compile("[0-9.]+|\\[[0-9A-Fa-f:.]+]");
 
     private final Set<String> ownHosts;
+    private final Optional<PublicUrl> publicUrl;
     private final boolean isReachable;
     private final Optional<AccessToken> token;
 
-    /// `ownHosts` are the names of this server; `isReachable` tells whether other machines reach it.
+    /// For a server without a public URL.
     public AccessRule(Set<String> ownHosts, boolean isReachable, Optional<AccessToken> token) {
+        this(ownHosts, Optional.empty(), isReachable, token);
+    }
+
+    /// `ownHosts` are the names of this server; `isReachable` tells whether other machines reach it.
+    public AccessRule(
+            Set<String> ownHosts, Optional<PublicUrl> publicUrl, boolean isReachable, Optional<AccessToken> token) {
+        this.publicUrl = publicUrl;
         this.ownHosts =
                 ownHosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
         this.isReachable = isReachable;
@@ -39,25 +47,48 @@ public final class AccessRule {
         var name = source.hostName();
         boolean isKnown = name.equals("localhost")
                 || ownHosts.contains(name)
+                || isPublicName(name)
                 || LITERAL.matcher(name).matches();
         if (isKnown) return Optional.empty();
         return Optional.of(new Refusal(
                 403,
                 "Unknown host",
                 "this server is not called '" + name + "'",
-                "use its address, the name of its machine, or the one that its configuration gives it"));
+                "use its address, the name of its machine, or the one that its configuration gives it;"
+                        + " behind a proxy a node needs http-public-url"));
     }
 
     /// Empty if no page of another site sent the request.
     public Optional<Refusal> refusePage(RequestSource source) {
-        if (!source.isCrossSite()) return Optional.empty();
+        if (!isCrossSite(source)) return Optional.empty();
         return Optional.of(new Refusal(
                 403, "Foreign origin", "the request comes from a page of another site", "ask this server directly"));
     }
 
-    /// True if the caller is trusted because of where it is. `isLocal`: the peer is on this machine.
+    /// A proxy may replace `Host`, so the public origin is accepted with any. With the public host no other origin is:
+    /// a page that was loaded from it without TLS may be anybody's.
+    private boolean isCrossSite(RequestSource source) {
+        if (publicUrl.isEmpty()) return source.isCrossSite();
+        var url = publicUrl.get();
+        boolean isPublic = url.isHostOf(source) || source.origin().equals(url.origin());
+        return isPublic ? source.isForeignTo(url.origin()) : source.isCrossSite();
+    }
+
+    /// The origin of the public URL if the request came by it: it names that host, or a proxy has marked it.
+    public Optional<String> publicOrigin(RequestSource source) {
+        return publicUrl
+                .filter(url -> source.isProxied() || url.isHostOf(source))
+                .map(PublicUrl::origin);
+    }
+
+    /// True if the caller is trusted because of where it is. `isLocal`: the peer is on this machine. A request
+    /// for the public name is a proxy's, even if no header says so.
     public boolean trustsPlace(RequestSource source, boolean isLocal) {
-        return !source.isProxied() && (!isReachable || isLocal);
+        return !source.isProxied() && !isPublicName(source.hostName()) && (!isReachable || isLocal);
+    }
+
+    private boolean isPublicName(String name) {
+        return publicUrl.filter(url -> url.hostName().equals(name)).isPresent();
     }
 
     /// True if the header `Authorization` has the token.

@@ -75,7 +75,12 @@ public record RequestSource(
     /// True if a browser sent the request on behalf of another site. An origin is a scheme, a host and a port
     /// (RFC 6454). The scheme may be https if a proxy stands in front of this server.
     public boolean isCrossSite() {
-        boolean isOwnOrigin = origin.isEmpty() || origin.equals("http://" + host) || origin.equals("https://" + host);
+        return isForeignTo("http://" + host) && isForeignTo("https://" + host);
+    }
+
+    /// True if a browser sent the request on behalf of a page with another origin than this one.
+    boolean isForeignTo(String ownOrigin) {
+        boolean isOwnOrigin = origin.isEmpty() || origin.equals(ownOrigin);
         return !isOwnOrigin || !OWN_SITE.contains(fetchSite);
     }
 }

@@ -4,6 +4,7 @@ package io.trijet.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,6 +76,59 @@ class AccessRuleTest {
         var rule = new AccessRule(Set.of("host"), isReachable, isReachable ? Optional.of(token) : Optional.empty());
         var direct = new RequestSource("host", "", "", false);
         assertThat(rule.trustsPlace(direct, isLocal) || rule.hasToken(authorization))
+                .isEqualTo(isTrusted);
+    }
+
+    private static AccessRule behind(String publicUrl) {
+        return new AccessRule(
+                Set.of("mq1"), Optional.of(new PublicUrl(URI.create(publicUrl))), false, Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mq.example.com,              https://mq.example.com,      same-origin, true",
+        "MQ.example.com:443,          https://mq.example.com,      '',          true",
+        "mq.example.com,              '',                          '',          true",
+        "127.0.0.1:8071,              https://mq.example.com,      same-origin, true",
+        "mq1:8071,                    http://mq1:8071,             same-origin, true",
+        "mq.example.com,              http://mq.example.com,       '',          false",
+        "mq.example.com,              https://mq.example.com:8443, '',          false",
+        "mq.example.com,              https://other.example.com,   '',          false",
+        "mq.example.com,              https://mq.example.com,      same-site,   false",
+        "127.0.0.1:8071,              https://mq.example.com,      cross-site,  false",
+        "127.0.0.1:8071,              http://mq.example.com,       '',          false",
+        "127.0.0.1:8071,              https://mq.example.com.evil, '',          false",
+        "mq.example.com.evil.example, '',                          '',          false",
+        "example.com,                 '',                          '',          false",
+    })
+    void the_public_url_is_one_more_host_and_one_more_origin(
+            String host, String origin, String site, boolean isServed) {
+        var rule = behind("https://MQ.example.com:443/");
+        var source = new RequestSource(host, origin, site, false);
+        assertThat(rule.refuseHost(source).or(() -> rule.refusePage(source)).isEmpty())
+                .isEqualTo(isServed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mq.example.com:8443, false, https://mq.example.com:8443",
+        "mq.example.com,      false, https://mq.example.com:8443",
+        "127.0.0.1:8071,      true,  https://mq.example.com:8443",
+        "mq.example.com:8071, false, ''",
+        "127.0.0.1:8071,      false, ''",
+    })
+    void a_request_came_by_the_public_url_if_it_names_it_or_a_proxy_marked_it(
+            String host, boolean isProxied, String origin) {
+        var source = new RequestSource(host, "", "", false, false, isProxied);
+        assertThat(behind("https://mq.example.com:8443").publicOrigin(source).orElse(""))
+                .isEqualTo(origin);
+        assertThat(RULE.publicOrigin(source)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mq.example.com, false", "mq.example.com:1, false", "localhost:8071, true"})
+    void a_request_for_the_public_name_is_never_a_local_one(String host, boolean isTrusted) {
+        assertThat(behind("https://mq.example.com").trustsPlace(new RequestSource(host, "", "", false), true))
                 .isEqualTo(isTrusted);
     }
 
