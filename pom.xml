@@ -64,6 +64,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <nimbus.version>10.10</nimbus.version>
+    <nimbus-oidc.version>11.39</nimbus-oidc.version>
     <awssdk.version>2.57.8</awssdk.version>
     <jspecify.version>1.0.1</jspecify.version>
     <rocketmq.version>5.5.0</rocketmq.version>
@@ -127,6 +128,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>${nimbus-oidc.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-client-java</artifactId><version>${rocketmq.grpc.version}</version></dependency>
       <dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-client</artifactId><version>${rocketmq.version}</version></dependency>

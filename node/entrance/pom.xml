@@ -29,6 +29,15 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId>
+      <exclusions>
+        <!-- Annotations only. -->
+        <exclusion><groupId>com.github.stephenc.jcip</groupId><artifactId>jcip-annotations</artifactId></exclusion>
+        <!-- Generates classes that bind JSON to beans. The SDK reads JSON into maps. -->
+        <exclusion><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.trijet</groupId><artifactId>world</artifactId><scope>test</scope></dependency>
     <!-- gRPC's own client. -->

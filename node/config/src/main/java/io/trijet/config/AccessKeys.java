@@ -9,6 +9,8 @@ import io.trijet.shard.config.AccessMode;
 import io.trijet.shard.config.AccessSettings;
 import io.trijet.shard.config.UserSecrets;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +19,8 @@ import java.util.Set;
 
 /// Keys for users and permissions.
 public final class AccessKeys {
+    private static final int MAX_PORT = 65_535;
+
     static final Key<AccessMode> AUTHENTICATION = new Key<>(
                     "authentication",
                     "disabled",
@@ -49,6 +53,11 @@ public final class AccessKeys {
             "true",
             "whether processes on this machine use HTTP without a user or the token; set it to false if a proxy runs here",
             Keys::truth);
+    static final Key<Optional<URI>> HTTP_PUBLIC_URL = new Key<>(
+            "http-public-url",
+            "",
+            "URL at which browsers reach the console through a reverse proxy or Ingress, as https://mq.example.com",
+            AccessKeys::publicUrl);
     private static final Key<Integer> MAX_USERS = new Key<>(
             "max-users",
             Integer.toString(AccessSettings.disabled().maxUsers()),
@@ -58,7 +67,15 @@ public final class AccessKeys {
     private AccessKeys() {}
 
     static List<Key<?>> all() {
-        return List.of(AUTHENTICATION, FIRST_USER_FILE, AUDIT_LOG, AUDIT_FILE, HTTP_OPEN, HTTP_TRUST_LOCAL, MAX_USERS);
+        return List.of(
+                AUTHENTICATION,
+                FIRST_USER_FILE,
+                AUDIT_LOG,
+                AUDIT_FILE,
+                HTTP_OPEN,
+                HTTP_TRUST_LOCAL,
+                HTTP_PUBLIC_URL,
+                MAX_USERS);
     }
 
     static AccessSettings settings(Configuration values, Optional<ClusterSecret> secret) throws ConfigException {
@@ -98,6 +115,19 @@ public final class AccessKeys {
         if (!Set.of("health", "metrics").containsAll(pages))
             throw new IllegalArgumentException("expected health, metrics, both, or none");
         return pages;
+    }
+
+    private static Optional<URI> publicUrl(String text) {
+        if (text.isBlank()) return Optional.empty();
+        var expected = "expected https://HOST or http://HOST, with a port if needed; a path is not supported";
+        if (!text.strip().matches("(?i)https?://[^/?#@]+/?")) throw new IllegalArgumentException(expected);
+        try {
+            var url = new URI(text.strip()).parseServerAuthority();
+            if (url.getPort() == 0 || url.getPort() > MAX_PORT) throw new IllegalArgumentException(expected);
+            return Optional.of(url);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(expected, e);
+        }
     }
 
     private static String modeOfSwitch(String enabled) {

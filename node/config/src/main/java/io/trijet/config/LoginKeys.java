@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
@@ -29,11 +30,22 @@ final class LoginKeys {
                     "file of mode 600 with the secret that the provider gave this cluster; empty: it wants none",
                     Keys::path)
             .ofPath();
+    static final Key<List<String>> SCOPES = new Key<>(
+            "oidc-scopes",
+            "openid,profile,email",
+            "scopes that a log-in requests; Okta and Dex also need groups",
+            LoginKeys::scopes);
     static final Key<String> ROLES = new Key<>(
             "oidc-roles-claim",
             "groups",
             "claim of the provider's tokens with a person's roles, as groups or realm_access.roles",
             String::strip);
+    static final Key<RoleMapping> ROLE_MAPPING = new Key<>(
+            "oidc-role-mapping",
+            "",
+            "roles for the values of that claim, as Domain Admins -> operators; org:team -> developers,readers;"
+                    + " empty: each value is the name of a role",
+            RoleMapping::parse);
     static final Key<Optional<Path>> TRUST = new Key<>(
                     "oidc-trust",
                     "",
@@ -44,7 +56,18 @@ final class LoginKeys {
     private LoginKeys() {}
 
     static List<Key<?>> all() {
-        return List.of(ISSUER, CLIENT_ID, CLIENT_SECRET, ROLES, TRUST);
+        return List.of(ISSUER, CLIENT_ID, CLIENT_SECRET, SCOPES, ROLES, ROLE_MAPPING, TRUST);
+    }
+
+    /// Separated by commas or spaces (RFC 6749 3.3). Without `openid` a provider issues no ID token, so it is added.
+    private static List<String> scopes(String text) {
+        var scopes = new LinkedHashSet<>(List.of("openid"));
+        for (var scope : text.split("[,\\s]+", -1)) {
+            if (!scope.matches("[!-~&&[^\"\\\\]]*"))
+                throw new IllegalArgumentException("expected scopes such as openid,profile,email,groups");
+            if (!scope.isEmpty()) scopes.add(scope);
+        }
+        return List.copyOf(scopes);
     }
 
     /// Empty if people do not log in. Without a cluster's secret each node knows only who logged in there.
@@ -52,6 +75,8 @@ final class LoginKeys {
             throws ConfigException {
         var issuer = values.get(ISSUER);
         if (issuer.isEmpty()) return Optional.empty();
+        if (values.get(CLIENT_ID).isEmpty())
+            throw new ConfigException(CLIENT_ID + " is empty: give the id that the provider has for this cluster");
         var trust = values.get(TRUST);
         var clientSecret = values.get(CLIENT_SECRET);
         try {
@@ -61,8 +86,11 @@ final class LoginKeys {
                     clientSecret.isEmpty()
                             ? Optional.empty()
                             : Optional.of(OwnersFile.read(CLIENT_SECRET.name(), clientSecret.get())
-                                    .strip()),
+                                            .strip())
+                                    .filter(text -> !text.isEmpty()),
+                    values.get(SCOPES),
                     values.get(ROLES),
+                    values.get(ROLE_MAPPING),
                     trust.isEmpty()
                             ? Optional.empty()
                             : Optional.of(new ApiTls(trust.get(), Optional.empty()).context()),

@@ -4,22 +4,29 @@ package io.trijet.config;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import javax.crypto.SecretKey;
 import javax.net.ssl.SSLContext;
 
 /// The OpenID Connect provider at which people log in, and what it calls this cluster.
 ///
-/// `rolesClaim` is the claim of its tokens with a person's roles; dots lead into objects. `tls` is set where the
-/// provider's certificate is not from a public issuer. `key` seals what browsers keep: nodes that have the same one
-/// know each other's people.
+/// `scopes` include `openid`. `rolesClaim` is the claim of its tokens with a person's groups, which `roleMapping` turns
+/// into roles. `tls` is set where the provider's certificate is not from a public issuer. `key` seals what browsers
+/// keep: nodes that have the same one know each other's people.
 public record LoginSettings(
         URI issuer,
         String clientId,
         Optional<String> clientSecret,
+        List<String> scopes,
         String rolesClaim,
+        RoleMapping roleMapping,
         Optional<SSLContext> tls,
         SecretKey key) {
+    public LoginSettings {
+        scopes = List.copyOf(scopes);
+    }
+
     /// Throws `IllegalArgumentException` unless what is asked there stays secret: HTTPS, or plain HTTP on this
     /// machine.
     public static URI checked(URI uri) {

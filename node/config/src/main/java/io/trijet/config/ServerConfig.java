@@ -12,6 +12,7 @@ import io.trijet.shard.config.LiveSettings;
 import io.trijet.shard.config.NodeConfig;
 import io.trijet.shard.config.NodeConfig.Member;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,6 +46,7 @@ public record ServerConfig(
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]");
 
     /// Addresses on which this node listens; the member address is in `members`. `openPages` of HTTP need no user.
+    /// `publicUrl` is where browsers reach `http` through a proxy.
     public record Listening(
             Address broker,
             List<ClientAddress> more,
@@ -53,7 +55,8 @@ public record ServerConfig(
             Address http,
             Optional<Address> health,
             Set<String> openPages,
-            boolean trustsLocalCallers) {
+            boolean trustsLocalCallers,
+            Optional<URI> publicUrl) {
         public Listening {
             more = List.copyOf(more);
             openPages = Set.copyOf(openPages);
@@ -207,7 +210,8 @@ public record ServerConfig(
                 values.get(Keys.HTTP_LISTEN),
                 values.get(Keys.HEALTH_LISTEN),
                 values.get(AccessKeys.HTTP_OPEN),
-                values.get(AccessKeys.HTTP_TRUST_LOCAL));
+                values.get(AccessKeys.HTTP_TRUST_LOCAL),
+                values.get(AccessKeys.HTTP_PUBLIC_URL));
     }
 
     private static Optional<ClientAddress> grpc(Configuration values, Address broker) {

@@ -21,13 +21,13 @@ import io.trijet.api.answer.NodeHealth.Liveness;
 import io.trijet.api.answer.NodeHealth.ReadyStatus;
 import io.trijet.broker.view.NodeView;
 import io.trijet.config.ServerConfig;
-import io.trijet.entrance.login.LoginFlow;
 import io.trijet.entrance.metrics.PrometheusText;
 import io.trijet.environment.Address;
 import io.trijet.environment.Meter;
 import io.trijet.http.AccessRule;
 import io.trijet.http.Callers;
 import io.trijet.http.HttpConnections;
+import io.trijet.http.PublicUrl;
 import io.trijet.protocol.access.Action;
 import io.trijet.protocol.access.OperatorAccess;
 import io.trijet.runtime.FailedRequests;
@@ -38,7 +38,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,10 +86,11 @@ public final class ControlApi implements AutoCloseable {
         var address = resolved(listen);
         boolean isReachable = !address.isLoopbackAddress();
         var token = Optional.of(TokenFile.in(data).token());
-        var flow = facts.get().config().login().map(settings -> new LoginFlow(settings, InstantSource.system()));
-        logins = new Logins(flow, queries::isRole);
+        var publicUrl = facts.get().config().listening().publicUrl().map(PublicUrl::new);
+        var rule = new AccessRule(OwnHostNames.of(facts.get().config()), publicUrl, isReachable, token);
+        logins = new Logins(facts.get().config().login(), rule, queries::roles, meter);
         access = new HttpAccess(
-                new AccessRule(OwnHostNames.of(facts.get().config()), isReachable, token),
+                rule,
                 TokenFile.of(data),
                 Callers.ofThisProcess(),
                 policy(facts.get().config()),
@@ -165,6 +165,7 @@ public final class ControlApi implements AutoCloseable {
         get(routing, "/v1/access", this::access);
         get(routing, "/v1/log/checksum", this::checksum);
         get(routing, "/v1/log/unserved", this::unserved);
+        logins.routes(routing);
         new BalancerRoutes(queries, facts).routes(routing);
         new ControlChanges(queries, access, firstShard()).routes(routing);
         new RecoveryRoute(queries, access).routes(routing);

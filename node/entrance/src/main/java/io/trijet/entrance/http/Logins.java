@@ -3,117 +3,189 @@ package io.trijet.entrance.http;
 
 import io.helidon.http.HeaderNames;
 import io.helidon.http.SetCookie;
+import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.trijet.config.LoginSettings;
 import io.trijet.entrance.login.LoginException;
 import io.trijet.entrance.login.LoginFlow;
-import io.trijet.entrance.login.LoginFlow.Step;
+import io.trijet.entrance.login.LoginLog;
 import io.trijet.entrance.login.Person;
+import io.trijet.environment.Meter;
+import io.trijet.http.AccessRule;
+import io.trijet.http.RequestSource;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Optional;
-import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Set;
+import java.util.function.Supplier;
 
-/// People who logged in at the provider of `oidc-issuer`, if there is one: who sent a request, and the way of
-/// browsers to the provider and back.
+/// People who logged in at the provider of `oidc-issuer`, if there is one: who sent a request, the way of
+/// browsers to the provider and back, and the log-out.
 final class Logins {
     static final String PAGE = "/login";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+    /// A person without any role may log out, too.
+    private static final Set<String> OPEN = Set.of(PAGE, LoginFlow.CALLBACK, "/logout");
     private static final String BEGUN = "trijet-login";
     private static final String SESSION = "trijet-session";
+    /// Replaces the session at a log-out. Without it the console would send the browser to the provider, and the
+    /// provider's own session would log the same person in again.
+    private static final String LOGGED_OUT = "logged-out";
+    private static final Duration LOGGED_OUT_AGE = Duration.ofDays(30);
     private static final String BEARER = "Bearer ";
 
     private final Optional<LoginFlow> flow;
-    /// Whether the cluster has such a role.
-    private final Predicate<String> isRole;
+    private final AccessRule rule;
+    private final LoginLog log;
 
-    Logins(Optional<LoginFlow> flow, Predicate<String> isRole) {
-        this.flow = flow;
-        this.isRole = isRole;
+    /// `roles` are the cluster's.
+    Logins(Optional<LoginSettings> settings, AccessRule rule, Supplier<Collection<String>> roles, Meter meter) {
+        this.rule = rule;
+        flow = settings.map(known -> new LoginFlow(known, InstantSource.system(), roles));
+        log = new LoginLog(InstantSource.system(), meter);
+    }
+
+    void routes(HttpRouting.Builder routing) {
+        routing.post("/logout", this::logOut);
     }
 
     boolean isPossible() {
         return flow.isPresent();
     }
 
-    /// Pages that nobody can be logged in for yet.
+    /// Pages that need nobody to be logged in.
     boolean isOpen(String path) {
-        return isPossible() && (path.equals(PAGE) || path.equals(LoginFlow.CALLBACK));
+        return isPossible() && OPEN.contains(path);
     }
 
-    /// By the session of a browser, or the provider's token that a program sends.
+    /// By the session of a browser, or the provider's token that a program sends. Throws a `Problem` that says why
+    /// such a token is rejected.
     Optional<Person> person(ServerRequest request) {
         if (flow.isEmpty()) return Optional.empty();
         var authorization = request.headers().first(HeaderNames.AUTHORIZATION).orElse("");
         return authorization.startsWith(BEARER)
-                ? flow.get().ofToken(authorization.substring(BEARER.length()).strip())
-                : cookie(request, SESSION).flatMap(flow.get()::ofCookie);
+                ? bearer(request, authorization.substring(BEARER.length()).strip())
+                : session(request);
     }
 
-    private static Optional<String> cookie(ServerRequest request, String name) {
-        return request.headers().cookies().first(name).asOptional();
+    /// Who is logged in with this browser, and so can log out.
+    Optional<Person> session(ServerRequest request) {
+        return flow.flatMap(known -> cookie(request, SESSION).flatMap(known::ofCookie));
+    }
+
+    private Optional<Person> bearer(ServerRequest request, String token) {
+        try {
+            var person = requiredFlow().ofToken(token);
+            if (person.isPresent() && person.get().roles().isEmpty())
+                log.tokenWithoutRoles(person.get(), remote(request));
+            return person;
+        } catch (LoginException e) {
+            log.tokenRejected(e, remote(request));
+            throw new Problem(
+                    401,
+                    "Token rejected",
+                    String.valueOf(e.getMessage()),
+                    "send a current token of oidc-issuer whose audience (aud) includes oidc-client-id");
+        }
     }
 
     /// Sends the browser to the provider. It comes back to this place of the console.
     void begin(ServerRequest request, ServerResponse response, String view) {
+        boolean hasLoggedOut = cookie(request, SESSION).equals(Optional.of(LOGGED_OUT));
         try {
-            var step = flow.orElseThrow().begin(origin(request), view);
-            go(request, response, step.location(), cookie(BEGUN, step.cookie(), LoginFlow.PATIENCE));
+            var step = requiredFlow().begin(origin(request), view, hasLoggedOut);
+            response.headers().addCookie(cookie(request, BEGUN, step.cookie(), LoginFlow.PATIENCE));
+            redirect(response, step.location());
         } catch (LoginException e) {
-            throw refused(e);
+            throw failed(request, e);
         }
     }
 
     /// The browser is back from the provider.
     void finish(ServerRequest request, ServerResponse response) {
+        var known = requiredFlow();
         var query = request.query();
         try {
-            if (flow.isEmpty()) throw new Problem(404, "No log-in", "oidc-issuer is not set", "log in at " + PAGE);
             var error = query.first("error").asOptional();
             if (error.isPresent())
-                throw new Problem(401, "Not logged in", "the provider says: " + error.get(), retry());
-            Step step = flow.get()
-                    .finish(
-                            origin(request),
-                            cookie(request, BEGUN).orElse(""),
-                            query.first("state").orElse(""),
-                            query.first("code").orElse(""),
-                            isRole);
-            go(request, response, "/console" + step.location(), cookie(SESSION, step.cookie(), LoginFlow.SESSION));
+                throw LoginFlow.rejection(
+                        error.get(), query.first("error_description").orElse(""));
+            var finished = known.finish(
+                    origin(request),
+                    cookie(request, BEGUN).orElse(""),
+                    query.first("state").orElse(""),
+                    query.first("code").orElse(""));
+            log.loggedIn(finished.person(), remote(request));
+            response.headers().addCookie(cookie(request, SESSION, finished.cookie(), LoginFlow.SESSION));
+            redirect(response, "/console" + finished.view());
         } catch (LoginException e) {
-            throw refused(e);
+            throw failed(request, e);
         }
     }
 
-    private static Problem refused(LoginException e) {
-        LOG.warn("log-in failed reason=\"{}\"", e.getMessage());
-        return new Problem(401, "Not logged in", String.valueOf(e.getMessage()), retry());
+    /// Like a change, it is a request that a page of another site cannot send.
+    private void logOut(ServerRequest request, ServerResponse response) {
+        if (flow.isEmpty()) throw noProvider();
+        if (!HttpAccess.isJson(request.headers().first(HeaderNames.CONTENT_TYPE).orElse("")))
+            throw new Problem(415, "JSON only", "this route needs Content-Type: application/json", "add the header");
+        var foreign = rule.refusePage(RequestSource.of(request));
+        if (foreign.isPresent()) {
+            var refusal = foreign.get();
+            throw new Problem(refusal.status(), refusal.title(), refusal.why(), refusal.hint());
+        }
+        session(request).ifPresent(person -> log.loggedOut(person, remote(request)));
+        response.headers().addCookie(cookie(request, SESSION, LOGGED_OUT, LOGGED_OUT_AGE));
+        response.status(204).header(HeaderNames.CACHE_CONTROL, "no-store").send();
     }
 
-    private static String retry() {
-        return "load " + PAGE + " to begin anew, or " + PAGE + "?user=true to log in as a user of the cluster";
+    private LoginFlow requiredFlow() {
+        return flow.orElseThrow(Logins::noProvider);
     }
 
-    private static void go(ServerRequest request, ServerResponse response, String location, SetCookie.Builder cookie) {
-        response.headers().addCookie(cookie.secure(request.isSecure()).build());
+    private static Problem noProvider() {
+        return new Problem(404, "No log-in", "oidc-issuer is not set", "log in at " + PAGE);
+    }
+
+    private Problem failed(ServerRequest request, LoginException e) {
+        log.loginFailed(e, remote(request));
+        return new Problem(
+                401,
+                "Not logged in",
+                String.valueOf(e.getMessage()),
+                "load " + PAGE + " to begin anew, or " + PAGE + "?user=true to log in as a user of the cluster");
+    }
+
+    private static void redirect(ServerResponse response, String location) {
         response.status(303)
                 .header(HeaderNames.LOCATION, location)
                 .header(HeaderNames.CACHE_CONTROL, "no-store")
                 .send();
     }
 
+    private static Optional<String> cookie(ServerRequest request, String name) {
+        return request.headers().cookies().first(name).asOptional();
+    }
+
     /// Sent with links from the provider, but not with what other sites' pages ask for.
-    private static SetCookie.Builder cookie(String name, String value, Duration age) {
+    private SetCookie cookie(ServerRequest request, String name, String value, Duration age) {
         return SetCookie.builder(name, value)
                 .path("/")
                 .httpOnly(true)
+                .secure(origin(request).startsWith("https://"))
                 .sameSite(SetCookie.SameSite.LAX)
-                .maxAge(age);
+                .maxAge(age)
+                .build();
     }
 
-    private static String origin(ServerRequest request) {
-        return (request.isSecure() ? "https://" : "http://") + request.authority();
+    /// This server as the browser knows it.
+    private String origin(ServerRequest request) {
+        return rule.publicOrigin(RequestSource.of(request))
+                .orElseGet(() -> (request.isSecure() ? "https://" : "http://") + request.authority());
+    }
+
+    private static String remote(ServerRequest request) {
+        return request.remotePeer().host();
     }
 }

@@ -28,6 +28,7 @@ import io.trijet.storage.index.Checkpoints;
 import io.trijet.storage.kept.KeptAnswer;
 import io.trijet.storage.kept.KeptAsk;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -240,12 +241,14 @@ public final class NodeQueries implements HttpAccess.Users {
 
     @Override
     public Optional<String> refusal(Person person, OperatorAccess needed, String what, String host) {
-        return known().access().refusal(person.name(), person.roles(), needed, what, host);
+        return known().access()
+                .refusal(person.name(), person.roles(), needed, what, host)
+                .map(why -> why + " " + person.explanation());
     }
 
-    /// Whether the cluster has a role that is called so.
-    boolean isRole(String name) {
-        return known().catalog().access().allRoles().contains(name);
+    /// The names of the cluster's roles.
+    Collection<String> roles() {
+        return known().catalog().access().allRoles();
     }
 
     /// Empty until clients are accepted.

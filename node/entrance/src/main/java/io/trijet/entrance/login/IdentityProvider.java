@@ -1,61 +1,51 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.login;
 
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JOSEObjectType;
-import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
-import com.nimbusds.jose.proc.BadJOSEException;
-import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
-import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.Resource;
+import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
-import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.as.AuthorizationServerMetadata;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderConfigurationRequest;
 import io.trijet.config.LoginSettings;
 import java.io.IOException;
-import java.net.MalformedURLException;
 import java.net.URI;
-import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
-/// An OpenID Connect provider: where people log in, and whose tokens are believed. Any thread; calls block.
+/// An OpenID Connect provider: its endpoints, and the tokens that it issues. Any thread; calls block.
 ///
-/// What it says of itself is read at the first use and kept; its keys are read again when a token has another one.
+/// Its discovery document is read at the first use and kept; its keys are read again when a token has another one.
+/// Nimbus's SDK writes the requests and parses the responses, and `ProviderClient` carries them.
 final class IdentityProvider {
-    /// Only such with a public key: the provider alone can sign.
-    private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(
-            JWSAlgorithm.RS256,
-            JWSAlgorithm.RS384,
-            JWSAlgorithm.RS512,
-            JWSAlgorithm.PS256,
-            JWSAlgorithm.PS384,
-            JWSAlgorithm.PS512,
-            JWSAlgorithm.ES256,
-            JWSAlgorithm.ES384,
-            JWSAlgorithm.ES512);
-
-    private static final String ISSUER = "issuer";
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final List<String> USED_FIELDS = List.of(
+            "issuer", "authorization_endpoint", "token_endpoint", "jwks_uri", "token_endpoint_auth_methods_supported");
 
-    /// What the provider says of itself.
-    private record Known(URI authorization, URI token, DefaultJWTProcessor<SecurityContext> tokens) {}
+    /// What follows from the discovery document. `wantsSecretInForm`: it takes no basic authentication.
+    private record Discovered(URI authorization, URI token, boolean wantsSecretInForm, TokenVerifier verifier) {}
 
     private final LoginSettings settings;
     private final ProviderClient client;
     private final InstantSource clock;
-    private volatile @Nullable Known known;
+    private volatile @Nullable Discovered discovered;
     private volatile Instant nextTry = Instant.MIN;
 
     IdentityProvider(LoginSettings settings, InstantSource clock) {
@@ -66,106 +56,91 @@ final class IdentityProvider {
 
     /// Where people log in.
     URI authorization() throws LoginException {
-        return known().authorization;
+        return discovered().authorization;
     }
 
-    /// The token that says who logged in, for the code that the browser brought.
-    String idToken(String code, String redirect, String verifier) throws LoginException {
-        var form = Map.of(
-                "grant_type", "authorization_code",
-                "code", code,
-                "redirect_uri", redirect,
-                "client_id", settings.clientId(),
-                "code_verifier", verifier);
+    /// The token that says who logged in, for the code that the browser brought. It is not verified yet.
+    JWT idToken(AuthorizationCodeGrant grant) throws LoginException {
         try {
-            var answer = client.post(known().token, form, settings.clientId(), settings.clientSecret());
-            return answer.path("id_token").asString("");
+            var body = client.send(tokenRequest(discovered(), grant).toHTTPRequest());
+            // `OIDCTokenResponse` would require an access token, which a log-in does not use.
+            return JWTParser.parse(JSONObjectUtils.getString(JSONObjectUtils.parse(body), "id_token"));
         } catch (IOException e) {
             throw new LoginException("the provider did not take the code: " + e.getMessage(), e);
+        } catch (ParseException | java.text.ParseException e) {
+            throw new LoginException("the provider's response has no ID token: " + e.getMessage(), e);
         }
     }
 
-    /// Whom a token names. It has to be signed by the provider, for this cluster, and not to be over; `nonce` is
-    /// the one of the log-in that it has to belong to.
-    Person person(String token, Optional<String> nonce) throws LoginException {
-        var claims = claims(token);
-        if (nonce.isPresent() && !nonce.get().equals(claims.getClaim("nonce")))
-            throw new LoginException("the token belongs to another log-in");
-        var name = text(claims, "preferred_username").or(() -> text(claims, "email"));
-        return new Person(name.orElseGet(claims::getSubject), roles(claims));
+    /// The client authenticates in one way only (RFC 6749 2.3): Okta rejects `client_id` in the form beside basic
+    /// authentication.
+    private TokenRequest tokenRequest(Discovered provider, AuthorizationCodeGrant grant) {
+        var id = new ClientID(settings.clientId());
+        if (settings.clientSecret().isEmpty()) return new TokenRequest.Builder(provider.token, id, grant).build();
+        var secret = new Secret(settings.clientSecret().get());
+        var authentication =
+                provider.wantsSecretInForm ? new ClientSecretPost(id, secret) : new ClientSecretBasic(id, secret);
+        return new TokenRequest.Builder(provider.token, authentication, grant).build();
     }
 
-    private JWTClaimsSet claims(String token) throws LoginException {
-        try {
-            return known().tokens.process(token, null);
-        } catch (ParseException | BadJOSEException | JOSEException e) {
-            throw new LoginException("the token is not believed: " + e.getMessage(), e);
-        }
+    /// The claims of a token that `TokenVerifier` accepts.
+    JWTClaimsSet claims(JWT token) throws LoginException {
+        return discovered().verifier.claims(token);
     }
 
-    private static Optional<String> text(JWTClaimsSet claims, String name) {
-        return claims.getClaim(name) instanceof String text && !text.isBlank() ? Optional.of(text) : Optional.empty();
-    }
-
-    /// A claim with one role, or a list. Keycloak's groups are paths.
-    private List<String> roles(JWTClaimsSet claims) {
-        Object found = claims.getClaims();
-        for (var part : settings.rolesClaim().split("\\.", -1))
-            found = found instanceof Map<?, ?> object && object.containsKey(part) ? object.get(part) : List.of();
-        var roles = new LinkedHashSet<String>();
-        for (var role : found instanceof List<?> list ? list : List.of(found))
-            if (role instanceof String text) roles.add(text.startsWith("/") ? text.substring(1) : text);
-        return List.copyOf(roles);
-    }
-
-    private Known known() throws LoginException {
-        var before = known;
+    private Discovered discovered() throws LoginException {
+        var before = discovered;
         if (before != null) return before;
         // Whoever sends a wrong token could otherwise let the node ask for each.
         if (clock.instant().isBefore(nextTry))
             throw new LoginException("the provider " + settings.issuer() + " did not answer a moment ago");
-        var page =
-                URI.create(settings.issuer().toString().replaceFirst("/$", "") + "/.well-known/openid-configuration");
         try {
-            var found = read(client.get(page));
-            known = found;
+            var found = discover();
+            discovered = found;
             return found;
-        } catch (IOException e) {
+        } catch (IOException | ParseException | IllegalArgumentException e) {
             nextTry = clock.instant().plus(PAUSE);
-            throw new LoginException("the provider " + settings.issuer() + " does not say how to log in: " + e, e);
+            throw new LoginException(
+                    "the provider " + settings.issuer() + " does not say how to log in: " + e.getMessage(), e);
         }
     }
 
-    private Known read(JsonNode page) throws IOException {
-        var issuer = page.path(ISSUER).asString("");
-        if (!issuer.equals(settings.issuer().toString()))
-            throw new IOException("it calls itself '" + issuer + "', and oidc-issuer has to be the same");
-        return new Known(
-                endpoint(page, "authorization_endpoint"),
-                endpoint(page, "token_endpoint"),
-                tokens(endpoint(page, "jwks_uri"), issuer));
+    /// Parses only the fields that a log-in uses: the SDK rejects a whole document for a flaw in any other.
+    private Discovered discover() throws IOException, ParseException {
+        var issuer = new Issuer(settings.issuer());
+        var document = JSONObjectUtils.parse(client.send(new OIDCProviderConfigurationRequest(issuer).toHTTPRequest()));
+        document.keySet().retainAll(USED_FIELDS);
+        var metadata = AuthorizationServerMetadata.parse(document);
+        if (!metadata.getIssuer().equals(issuer))
+            throw new IOException("it calls itself '" + metadata.getIssuer() + "', and oidc-issuer has to be the same");
+        return new Discovered(
+                checked("authorization_endpoint", metadata.getAuthorizationEndpointURI()),
+                checked("token_endpoint", metadata.getTokenEndpointURI()),
+                wantsSecretInForm(metadata.getTokenEndpointAuthMethods()),
+                verifier(checked("jwks_uri", metadata.getJWKSetURI())));
     }
 
-    private static URI endpoint(JsonNode page, String name) throws IOException {
-        var text = page.path(name).asString("");
+    private static URI checked(String name, @Nullable URI endpoint) throws IOException {
+        if (endpoint == null) throw new IOException("it has no " + name);
         try {
-            return LoginSettings.checked(URI.create(text));
+            return LoginSettings.checked(endpoint);
         } catch (IllegalArgumentException e) {
-            throw new IOException("its " + name + " is '" + text + "': " + e.getMessage(), e);
+            throw new IOException("its " + name + " is '" + endpoint + "': " + e.getMessage(), e);
         }
     }
 
-    private DefaultJWTProcessor<SecurityContext> tokens(URI keys, String issuer) throws MalformedURLException {
+    private static boolean wantsSecretInForm(@Nullable List<ClientAuthenticationMethod> methods) {
+        return methods != null
+                && methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_POST)
+                && !methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC);
+    }
+
+    private TokenVerifier verifier(URI keys) throws IOException {
         var source = JWKSourceBuilder.<SecurityContext>create(
-                        keys.toURL(), url -> new Resource(client.text(URI.create(url.toString())), null))
+                        keys.toURL(),
+                        _ -> new Resource(client.send(new HTTPRequest(HTTPRequest.Method.GET, keys)), null))
                 .refreshAheadCache(false)
                 .build();
-        var processor = new DefaultJWTProcessor<SecurityContext>();
-        processor.setJWSKeySelector(new JWSVerificationKeySelector<>(ALGORITHMS, source));
-        processor.setJWSTypeVerifier(
-                new DefaultJOSEObjectTypeVerifier<>(JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null));
-        processor.setJWTClaimsSetVerifier(new DefaultJWTClaimsVerifier<>(
-                settings.clientId(), new JWTClaimsSet.Builder().issuer(issuer).build(), Set.of("sub", "exp", "iat")));
-        return processor;
+        return new TokenVerifier(settings.issuer().toString(), settings.clientId(), source);
     }
 }

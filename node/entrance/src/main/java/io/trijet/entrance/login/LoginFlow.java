@@ -1,20 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.login;
 
+import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.Prompt;
 import io.trijet.config.LoginSettings;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
+import java.text.ParseException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Leads a browser to the provider and back (OpenID Connect's authorization code flow, with PKCE), and knows who
@@ -29,101 +43,131 @@ public final class LoginFlow {
     public static final Duration SESSION = Duration.ofHours(1);
 
     /// Browsers keep cookies of 4,096 bytes, with their names.
-    private static final int LONGEST_COOKIE = 3_800;
-
-    private static final int RANDOM_BYTES = 32;
-    private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
+    private static final int MAX_COOKIE_CHARS = 3_800;
 
     /// A log-in that was begun. `view` is where the browser wants to be afterwards.
     private record Begun(String state, String nonce, String verifier, String view) {}
 
+    /// A person in a cookie. `claim` is missing if it did not fit, or if a node of an earlier version wrote the cookie.
+    private record Session(
+            String name, List<String> roles, @Nullable String claim) {}
+
     /// Where the browser goes next, and the value of the cookie that it keeps.
     public record Step(String location, String cookie) {}
+
+    /// A log-in that succeeded: the view that `begin` was given, and the value of the session's cookie.
+    public record Finished(Person person, String view, String cookie) {}
 
     private final LoginSettings settings;
     private final IdentityProvider provider;
     private final InstantSource clock;
+    private final Supplier<Collection<String>> clusterRoles;
     private final SealedText begun;
     private final SealedText session;
-    private final SecureRandom random = new SecureRandom();
 
-    public LoginFlow(LoginSettings settings, InstantSource clock) {
+    /// Of a person's roles those count that the cluster has.
+    public LoginFlow(LoginSettings settings, InstantSource clock, Supplier<Collection<String>> clusterRoles) {
         this.settings = settings;
         this.clock = clock;
+        this.clusterRoles = clusterRoles;
         provider = new IdentityProvider(settings, clock);
         begun = new SealedText("log-in", settings.key());
         session = new SealedText("session", settings.key());
     }
 
-    /// `origin` is this server as the browser knows it: `https://mq1:8071`.
-    public Step begin(String origin, String view) throws LoginException {
-        var next = new Begun(random(), random(), random(), view);
-        var query = new LinkedHashMap<String, String>();
-        query.put("response_type", "code");
-        query.put("client_id", settings.clientId());
-        query.put("redirect_uri", origin + CALLBACK);
-        query.put("scope", "openid profile email");
-        query.put("state", next.state);
-        query.put("nonce", next.nonce);
-        query.put("code_challenge", challenge(next.verifier));
-        query.put("code_challenge_method", "S256");
+    /// `origin` is this server as the browser knows it: `https://mq1:8071`. With `reauthenticates` the provider asks
+    /// for credentials even if the browser has a session there.
+    public Step begin(String origin, String view, boolean reauthenticates) throws LoginException {
+        var state = new State();
+        var nonce = new Nonce();
+        var verifier = new CodeVerifier();
+        var scope = new Scope(settings.scopes().toArray(String[]::new));
+        var request = new AuthenticationRequest.Builder(
+                        ResponseType.CODE, scope, new ClientID(settings.clientId()), callback(origin))
+                .endpointURI(provider.authorization())
+                .state(state)
+                .nonce(nonce)
+                .codeChallenge(verifier, CodeChallengeMethod.S256);
+        if (reauthenticates) request.prompt(new Prompt(Prompt.Type.LOGIN));
+        var next = new Begun(state.getValue(), nonce.getValue(), verifier.getValue(), view);
         return new Step(
-                location(provider.authorization(), query),
+                request.build().toURI().toString(),
                 begun.seal(json(next), clock.instant().plus(PATIENCE)));
     }
 
-    private static String location(URI page, Map<String, String> query) {
-        var fields = query.entrySet().stream()
-                .map(field -> field.getKey() + "=" + ProviderClient.encoded(field.getValue()))
-                .collect(Collectors.joining("&"));
-        return page + (page.getRawQuery() == null ? "?" : "&") + fields;
+    private static URI callback(String origin) throws LoginException {
+        try {
+            return new URI(origin + CALLBACK);
+        } catch (URISyntaxException e) {
+            throw new LoginException("the header Host is malformed: " + Excerpt.of(origin), e);
+        }
     }
 
-    /// The browser is back with a code. Of the person's roles those count that the cluster has (`isRole`). The
-    /// step's location is the view that `begin` was given.
-    public Step finish(String origin, String cookie, String state, String code, Predicate<String> isRole)
-            throws LoginException {
+    /// The browser is back with a code.
+    public Finished finish(String origin, String cookie, String state, String code) throws LoginException {
         var known = begun.open(cookie, clock.instant())
                 .map(text -> JsonMapper.shared().readValue(text, Begun.class))
                 .filter(each -> MessageDigest.isEqual(bytes(each.state), bytes(state)))
                 .orElseThrow(() -> new LoginException("this browser did not begin this log-in here, or more than "
                         + PATIENCE.toMinutes() + " minutes ago"));
-        var token = provider.idToken(code, origin + CALLBACK, known.verifier);
-        var person = provider.person(token, Optional.of(known.nonce));
-        var roles = person.roles().stream().filter(isRole).toList();
-        var sealed = session.seal(
-                json(new Person(person.name(), roles)), clock.instant().plus(SESSION));
-        if (sealed.length() > LONGEST_COOKIE) throw new LoginException(person.name() + " has too many roles");
-        return new Step(known.view, sealed);
+        if (code.isBlank()) throw new LoginException("the provider sent no code");
+        var claims = provider.claims(provider.idToken(new AuthorizationCodeGrant(
+                new AuthorizationCode(code), callback(origin), new CodeVerifier(known.verifier))));
+        if (!known.nonce.equals(claims.getClaim("nonce")))
+            throw new LoginException("the token belongs to another log-in");
+        var person = person(claims);
+        return new Finished(person, known.view, cookie(person));
+    }
+
+    /// The failure for a browser that is back with an error in place of a code (RFC 6749 4.1.2.1).
+    public static LoginException rejection(String error, String description) {
+        return new LoginException(
+                "the provider says: " + Excerpt.of(description.isBlank() ? error : error + ": " + description));
+    }
+
+    private Person person(JWTClaimsSet claims) {
+        var name = text(claims, "preferred_username").or(() -> text(claims, "email"));
+        var claim = RolesClaim.read(settings.rolesClaim(), claims.getClaims());
+        var mapping = settings.roleMapping();
+        var roles = mapping.roles(claim.groups());
+        boolean isMapped = !mapping.isEmpty() && !claim.groups().isEmpty();
+        return new Person(
+                name.orElseGet(claims::getSubject),
+                roles.stream().filter(clusterRoles.get()::contains).toList(),
+                claim.description() + (isMapped ? ", which oidc-role-mapping maps to " + Excerpt.of(roles) : ""));
+    }
+
+    private static Optional<String> text(JWTClaimsSet claims, String name) {
+        return claims.getClaim(name) instanceof String text && !text.isBlank() ? Optional.of(text) : Optional.empty();
+    }
+
+    private String cookie(Person person) throws LoginException {
+        var until = clock.instant().plus(SESSION);
+        var whole = session.seal(json(new Session(person.name(), person.roles(), person.claim())), until);
+        if (whole.length() <= MAX_COOKIE_CHARS) return whole;
+        var brief = session.seal(json(new Session(person.name(), person.roles(), null)), until);
+        if (brief.length() <= MAX_COOKIE_CHARS) return brief;
+        throw new LoginException(Excerpt.of(person.name()) + " has too many roles");
     }
 
     /// Who keeps this cookie; empty if nobody is logged in.
     public Optional<Person> ofCookie(String cookie) {
+        var unknown = "the claim '" + settings.rolesClaim() + "' was read at the log-in";
         return session.open(cookie, clock.instant())
-                .map(text -> JsonMapper.shared().readValue(text, Person.class));
+                .map(text -> JsonMapper.shared().readValue(text, Session.class))
+                .map(kept -> new Person(kept.name, kept.roles, Objects.requireNonNullElse(kept.claim, unknown)));
     }
 
-    /// Whom a token of the provider names, that a program sends; empty if it is none to be believed.
-    public Optional<Person> ofToken(String token) {
+    /// Whom a bearer token of the provider names. Empty if it is not a JSON Web Token, as a node's own token is not.
+    public Optional<Person> ofToken(String text) throws LoginException {
+        JWT token;
         try {
-            return Optional.of(provider.person(token, Optional.empty()));
-        } catch (LoginException _) {
+            token = JWTParser.parse(text);
+        } catch (ParseException | RuntimeException _) {
+            // The library throws a `NullPointerException` for a header that is JSON's `null`.
             return Optional.empty();
         }
-    }
-
-    private String random() {
-        var bytes = new byte[RANDOM_BYTES];
-        random.nextBytes(bytes);
-        return ENCODER.encodeToString(bytes);
-    }
-
-    private static String challenge(String verifier) {
-        try {
-            return ENCODER.encodeToString(MessageDigest.getInstance("SHA-256").digest(bytes(verifier)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return Optional.of(person(provider.claims(token)));
     }
 
     private static byte[] bytes(String text) {

@@ -4,8 +4,15 @@ package io.trijet.entrance.login;
 import java.util.List;
 
 /// Somebody for whom the provider vouches. The name is for people to read: only the roles permit anything.
-public record Person(String name, List<String> roles) {
+///
+/// `claim` says which claim of the token was read for the roles, and what it held.
+public record Person(String name, List<String> roles, String claim) {
     public Person {
         roles = List.copyOf(roles);
+    }
+
+    /// A sentence that explains a denial.
+    public String explanation() {
+        return (roles.isEmpty() ? "No role of this cluster" : "Roles " + Excerpt.of(roles)) + ": " + claim + ".";
     }
 }

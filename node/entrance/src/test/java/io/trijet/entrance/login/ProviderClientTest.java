@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.login;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -26,10 +30,43 @@ final class ProviderClientTest {
             var answering = Thread.ofVirtual().start(() -> answerHalf(server));
             var client = new ProviderClient(Optional.empty(), Duration.ofMillis(500));
             var page = URI.create("http://127.0.0.1:" + server.getLocalPort() + "/");
-            assertThatThrownBy(() -> client.get(page))
+            assertThatThrownBy(() -> client.send(new HTTPRequest(HTTPRequest.Method.GET, page)))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("did not answer within 500 ms");
             answering.join();
+        }
+    }
+
+    @Test
+    void an_answer_has_a_size_limit() throws Exception {
+        assertThat(answered(200, ProviderClient.MAX_ANSWER_BYTES)).hasSize(ProviderClient.MAX_ANSWER_BYTES);
+        assertThatThrownBy(() -> answered(200, ProviderClient.MAX_ANSWER_BYTES + 1))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("exceeds");
+    }
+
+    @Test
+    void a_redirect_is_not_followed() {
+        assertThatThrownBy(() -> answered(302, 1)).hasMessageContaining("/first answered 302");
+    }
+
+    /// Asks a server that answers with this status, a body of this size, and another of its pages as `Location`.
+    private static String answered(int status, int bodyBytes) throws IOException {
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/first", exchange -> {
+            exchange.getResponseHeaders().add("Location", "/second");
+            exchange.sendResponseHeaders(status, bodyBytes);
+            try (var body = exchange.getResponseBody()) {
+                body.write(new byte[bodyBytes]);
+            }
+        });
+        server.start();
+        try {
+            var page = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/first");
+            return new ProviderClient(Optional.empty(), Duration.ofSeconds(30))
+                    .send(new HTTPRequest(HTTPRequest.Method.GET, page));
+        } finally {
+            server.stop(0);
         }
     }
 

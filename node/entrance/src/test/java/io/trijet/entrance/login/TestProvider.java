@@ -31,28 +31,35 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /// A small OpenID Connect provider on this machine, at which `ann` is always logged in. `change` makes its tokens
-/// wrong.
-final class TestProvider implements AutoCloseable {
+/// wrong. Like Okta, it takes one kind of client credentials in a request; like Dex, it can withhold the groups unless
+/// their scope is requested.
+public final class TestProvider implements AutoCloseable {
     private final HttpServer server;
     private final ECKey key;
     /// What was asked for, by the code that was given.
     private final Map<String, Map<String, String>> codes = new HashMap<>();
-    UnaryOperator<JWTClaimsSet.Builder> change = claims -> claims;
+    public volatile UnaryOperator<JWTClaimsSet.Builder> change = claims -> claims;
+    volatile UnaryOperator<String> changeDiscovery = page -> page;
+    volatile UnaryOperator<String> changeTokenResponse = page -> page;
+    volatile boolean needsGroupsScope;
+    /// The client's credentials that a token request must have: `basic ID:SECRET` or `form ID:SECRET`.
+    volatile String credentials = "form trijet:";
 
-    TestProvider() throws IOException, JOSEException {
+    public TestProvider() throws IOException, JOSEException {
         key = new ECKeyGenerator(Curve.P_256).keyID("first").generate();
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(
-                "/.well-known/openid-configuration", exchange -> answer(exchange, 200, """
+                "/.well-known/openid-configuration",
+                exchange -> answer(exchange, 200, changeDiscovery.apply("""
                 {"issuer":"%1$s","authorization_endpoint":"%1$s/authorize","token_endpoint":"%1$s/token","jwks_uri":"%1$s/keys"}
-                """.formatted(issuer())));
+                """.formatted(issuer()))));
         server.createContext("/keys", exchange -> answer(exchange, 200, new JWKSet(key.toPublicJWK()).toString()));
         server.createContext("/authorize", this::authorize);
         server.createContext("/token", this::token);
         server.start();
     }
 
-    String issuer() {
+    public String issuer() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
@@ -88,6 +95,10 @@ final class TestProvider implements AutoCloseable {
     /// A code counts once, and only with the verifier of its challenge.
     private void token(HttpExchange exchange) throws IOException {
         var form = fields(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+        if (!credentials.equals(credentials(exchange, form))) {
+            answer(exchange, 401, "{\"error\":\"invalid_client\"}");
+            return;
+        }
         var asked = codes.remove(form.get("code"));
         if (asked == null) {
             answer(exchange, 400, "{\"error\":\"invalid_grant\"}");
@@ -95,8 +106,23 @@ final class TestProvider implements AutoCloseable {
         }
         boolean isOwn = Objects.equals(asked.get("redirect_uri"), form.get("redirect_uri"))
                 && Objects.equals(asked.get("code_challenge"), challenge(form.getOrDefault("code_verifier", "")));
-        if (isOwn) answer(exchange, 200, "{\"id_token\":\"" + signed(key, asked.getOrDefault("nonce", "")) + "\"}");
+        if (isOwn) answer(exchange, 200, tokenResponse(asked));
         else answer(exchange, 400, "{\"error\":\"invalid_grant\"}");
+    }
+
+    private static String credentials(HttpExchange exchange, Map<String, String> form) {
+        var basic = exchange.getRequestHeaders().getFirst("Authorization");
+        if (basic == null) return "form " + form.get("client_id") + ":" + form.getOrDefault("client_secret", "");
+        if (form.containsKey("client_id")) return "multiple";
+        var pair = new String(Base64.getDecoder().decode(basic.substring("Basic ".length())), StandardCharsets.UTF_8);
+        return "basic " + URLDecoder.decode(pair, StandardCharsets.UTF_8);
+    }
+
+    private String tokenResponse(Map<String, String> asked) {
+        var scopes = List.of(asked.getOrDefault("scope", "").split(" ", -1));
+        var token = signed(key, asked.getOrDefault("nonce", ""), !needsGroupsScope || scopes.contains("groups"));
+        return changeTokenResponse.apply(
+                "{\"access_token\":\"a\",\"token_type\":\"Bearer\",\"expires_in\":300,\"id_token\":\"" + token + "\"}");
     }
 
     private static String challenge(String verifier) {
@@ -109,16 +135,16 @@ final class TestProvider implements AutoCloseable {
     }
 
     /// A token for ann.
-    String token() {
-        return signed(key, "");
+    public String token() {
+        return signed(key, "", true);
     }
 
     /// The same, signed by somebody else.
     String forged() throws JOSEException {
-        return signed(new ECKeyGenerator(Curve.P_256).keyID("first").generate(), "");
+        return signed(new ECKeyGenerator(Curve.P_256).keyID("first").generate(), "", true);
     }
 
-    private String signed(ECKey by, String nonce) {
+    private String signed(ECKey by, String nonce, boolean hasGroups) {
         var now = Instant.now();
         var claims = new JWTClaimsSet.Builder()
                 .issuer(issuer())
@@ -128,7 +154,8 @@ final class TestProvider implements AutoCloseable {
                 .expirationTime(Date.from(now.plusSeconds(300)))
                 .claim("nonce", nonce)
                 .claim("preferred_username", "ann")
-                .claim("groups", List.of("/operators", "/unknown"));
+                .serializeNullClaims(true);
+        if (hasGroups) claims.claim("groups", List.of("/operators", "/unknown"));
         var token = new SignedJWT(
                 new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(by.getKeyID()).build(),
                 change.apply(claims).build());
@@ -141,7 +168,7 @@ final class TestProvider implements AutoCloseable {
     }
 
     /// The value of a query's field in a location.
-    static String field(String location, String name) {
+    public static String field(String location, String name) {
         return Objects.requireNonNull(
                 fields(location.substring(location.indexOf('?') + 1)).get(name),
                 () -> name + " in " + Arrays.toString(location.split("&", -1)));

@@ -43,6 +43,8 @@ public enum ServerMetric implements Metric {
     ARCHIVE_CALLS_FAILED(Unit.COUNT, "Calls to the archive that failed."),
     HTTP_CONNECTIONS_SLOW(
             Unit.COUNT, "HTTP connections closed because their callers were too slow or all connections were in use."),
+    HTTP_LOGINS_FAILED(
+            Unit.COUNT, "Log-ins at the OpenID Connect provider that failed, and its tokens that were rejected."),
     MEMBER_CONNECTIONS(Kind.GAUGE, Unit.COUNT, "Other members that this node is connected to."),
     MEMBER_HANDSHAKES_REFUSED(Unit.COUNT, "Connections to the member port that failed to authenticate."),
     MEMBER_FRAMES_REFUSED(Unit.COUNT, "Member connections closed because of a damaged, repeated or oversized frame."),

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.config;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// The cluster's roles for the groups of an OpenID Connect provider (`oidc-role-mapping`).
+///
+/// Without entries a group gives the role of the same name. With entries only the listed groups give roles, because
+/// at many providers anybody may create a group. The notation uses `->` and `;`, since the names of LDAP groups
+/// contain `=` and `,`.
+public record RoleMapping(Map<String, List<String>> rolesByGroup) {
+    private static final String FORM = "GROUP -> ROLE,ROLE; GROUP -> ROLE";
+    /// Printable ASCII without space and colon, as in `trijet acl`.
+    private static final Pattern ROLE = Pattern.compile("[!-~&&[^:]]+");
+
+    public RoleMapping {
+        rolesByGroup = Map.copyOf(rolesByGroup);
+    }
+
+    /// Throws `IllegalArgumentException` with the expected form.
+    public static RoleMapping parse(String text) {
+        var rolesByGroup = new HashMap<String, List<String>>();
+        for (var entry : text.split(";", -1)) {
+            if (entry.isBlank()) continue;
+            var sides = entry.split("->", -1);
+            if (sides.length != 2 || sides[0].isBlank())
+                throw new IllegalArgumentException("expected " + FORM + ", found '" + entry.strip() + "'");
+            var roles = rolesByGroup.computeIfAbsent(withoutSlash(sides[0].strip()), _ -> new ArrayList<>());
+            for (var role : sides[1].split(",", -1)) roles.add(checkedRole(role.strip()));
+        }
+        rolesByGroup.replaceAll((_, roles) -> List.copyOf(roles));
+        return new RoleMapping(rolesByGroup);
+    }
+
+    private static String checkedRole(String role) {
+        if (ROLE.matcher(role).matches()) return role;
+        throw new IllegalArgumentException(
+                "expected " + FORM + ", and '" + role + "' is not a role: its name is ASCII without space or colon");
+    }
+
+    /// Keycloak writes groups as paths: `/operators`.
+    private static String withoutSlash(String group) {
+        return group.startsWith("/") ? group.substring(1) : group;
+    }
+
+    public boolean isEmpty() {
+        return rolesByGroup.isEmpty();
+    }
+
+    /// The roles of a member of these groups, each once.
+    public List<String> roles(List<String> groups) {
+        return groups.stream()
+                .map(RoleMapping::withoutSlash)
+                .flatMap(group -> (isEmpty() ? List.of(group) : rolesByGroup.getOrDefault(group, List.of())).stream())
+                .distinct()
+                .toList();
+    }
+}
