@@ -65,6 +65,7 @@ class HttpConnectionsTest {
                     mayAnswer.await();
                     response.send("late");
                 })
+                .post("/unread", (_, response) -> response.status(401).send("rejected"))
                 .post(
                         "/body",
                         (request, response) -> response.send(request.content().as(String.class)));
@@ -210,9 +211,9 @@ class HttpConnectionsTest {
     @ValueSource(strings = {"{}", WHOLE})
     void a_last_request_ends_the_connection_also_if_its_body_was_not_read(String body) throws Exception {
         start(new Limits(10, LONG, LONG, LONG, 1));
-        var head = "POST /missing HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + body.length();
+        var head = "POST /unread HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + body.length();
         assertThat(hear(say(head + "\r\n\r\n" + body), "never"))
-                .startsWith("HTTP/1.1 404")
+                .startsWith("HTTP/1.1 401")
                 .doesNotContain("HTTP/1.1 200");
     }
 
