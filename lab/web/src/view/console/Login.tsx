@@ -46,10 +46,10 @@ export function LoginLink({ consumer }: { consumer: string | null }) {
 
 /** For who has logged in at the provider. A browser forgets a user of the cluster when it is closed. */
 export function Logout() {
-  const { body, again } = useAnswer<Access>('/v1/console/access');
+  const { body } = useAnswer<Access>('/v1/console/access');
   if (!body?.person) return null;
   return (
-    <button type="button" class="quiet" onClick={() => void call('POST', '/logout', {}).then(again)}>
+    <button type="button" class="quiet" onClick={() => void call('POST', '/logout', {}).then(() => location.reload())}>
       Log out {body.person}
     </button>
   );

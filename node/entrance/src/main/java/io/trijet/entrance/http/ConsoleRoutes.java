@@ -168,7 +168,7 @@ final class ConsoleRoutes {
 
     /// Of the group that `consumer` names, if any.
     private CallerAccess access(ServerRequest request) {
-        var person = access.personOf(request).map(Person::name);
+        var person = logins.session(request).map(Person::name);
         var why = refusal(() -> access.checkMessages(request));
         if (why.isEmpty()) return new CallerAccess(true, "", true, true, person);
         var group = request.query().first("consumer").asOptional();

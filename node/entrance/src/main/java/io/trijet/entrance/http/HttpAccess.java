@@ -154,7 +154,7 @@ final class HttpAccess {
     }
 
     /// Who has logged in at the provider, if anybody has.
-    Optional<Person> personOf(ServerRequest request) {
+    private Optional<Person> personOf(ServerRequest request) {
         try {
             return logins.person(request);
         } catch (Problem _) {
@@ -173,9 +173,7 @@ final class HttpAccess {
     void checkSuper(ServerRequest request, Predicate<String> isSuper) {
         var given = Credentials.ofBasic(
                 request.headers().first(HeaderNames.AUTHORIZATION).orElse(""));
-        boolean isOther = given.isPresent()
-                ? !isSuper.test(given.get().user())
-                : !isTrusted(request) && logins.person(request).isPresent();
+        boolean isOther = given.isPresent() ? !isSuper.test(given.get().user()) : !isTrusted(request);
         if (isOther) throw Problem.denied("Settings can only be changed by super user");
     }
 
