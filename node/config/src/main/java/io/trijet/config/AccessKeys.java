@@ -3,6 +3,7 @@ package io.trijet.config;
 
 import io.trijet.protocol.access.Credentials;
 import io.trijet.protocol.access.SecretPlaceholders;
+import io.trijet.protocol.text.BooleanWords;
 import io.trijet.runtime.ClusterSecret;
 import io.trijet.runtime.OwnersFile;
 import io.trijet.shard.config.AccessMode;
@@ -35,7 +36,7 @@ public final class AccessKeys {
                     Keys::path)
             .ofPath();
     static final Key<Boolean> AUDIT_LOG =
-            new Key<>("audit-log", "false", "log every administrative request with its user", Keys::truth);
+            new Key<>("audit-log", "false", "log every administrative request with its user", BooleanWords::parse);
     public static final Key<Optional<Path>> AUDIT_FILE = new Key<>(
                     "audit-file",
                     "",
@@ -52,7 +53,7 @@ public final class AccessKeys {
             "http-trust-local",
             "true",
             "whether processes on this machine use HTTP without a user or the token; set it to false if a proxy runs here",
-            Keys::truth);
+            BooleanWords::parse);
     static final Key<Optional<URI>> HTTP_PUBLIC_URL = new Key<>(
             "http-public-url",
             "",
@@ -131,6 +132,6 @@ public final class AccessKeys {
     }
 
     private static String modeOfSwitch(String enabled) {
-        return Keys.truth(enabled) ? "enforcing" : "disabled";
+        return BooleanWords.parse(enabled) ? "enforcing" : "disabled";
     }
 }

@@ -2,6 +2,7 @@
 package io.trijet.config;
 
 import io.trijet.api.PemFile;
+import io.trijet.protocol.text.BooleanWords;
 import io.trijet.protocol.text.Units;
 import io.trijet.runtime.OwnersFile;
 import io.trijet.runtime.archive.ArchiveSettings;
@@ -60,7 +61,7 @@ final class ArchiveKeys {
             "archive-machine-identity",
             "false",
             "without an access key, also ask AWS for the role of this pod's service account, this container or this machine",
-            Keys::truth);
+            BooleanWords::parse);
 
     static final Key<Duration> GRACE = new Key<>(
                     "archive-grace",

@@ -3,6 +3,7 @@ package io.trijet.config;
 
 import io.trijet.environment.Address;
 import io.trijet.environment.NodeId;
+import io.trijet.protocol.text.BooleanWords;
 import io.trijet.protocol.text.Units;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
@@ -101,12 +102,12 @@ public final class Keys {
             "voter-changes",
             "true",
             "trijet node add, remove and replace may change the nodes of a cluster in mode raft",
-            Keys::truth);
+            BooleanWords::parse);
     public static final Key<Boolean> VIP_CHANNEL = key(
             "vip-channel",
             "true",
             "also listen 2 ports below each client address, where RocketMQ's Dashboard connects",
-            Keys::truth);
+            BooleanWords::parse);
     public static final Key<Optional<Address>> NAMESRV_LISTEN = key(
             "namesrv-listen", "127.0.0.1:9876", "name server address for clients; none: no name server", Keys::address);
     /// Empty: the default port, if it is free.
@@ -195,7 +196,7 @@ public final class Keys {
                     "recall-messages",
                     "true",
                     "a producer may take back a message that waits for its time",
-                    Keys::truth)
+                    BooleanWords::parse)
             .alias("recallMessageEnable")
             .live();
     public static final Key<Optional<Duration>> RETRY_DELAY = key(
@@ -248,11 +249,11 @@ public final class Keys {
                     Units::duration)
             .live();
     public static final Key<Boolean> AUTO_CREATE_TOPICS = key(
-                    "auto-create-topics", "true", "a send creates its topic", Keys::truth)
+                    "auto-create-topics", "true", "a send creates its topic", BooleanWords::parse)
             .alias("autoCreateTopicEnable")
             .live();
     public static final Key<Boolean> AUTO_CREATE_GROUPS = key(
-                    "auto-create-groups", "true", "a consumer creates its group", Keys::truth)
+                    "auto-create-groups", "true", "a consumer creates its group", BooleanWords::parse)
             .alias("autoCreateSubscriptionGroup")
             .live();
     public static final Key<Integer> TOPIC_QUEUES = key(
@@ -376,7 +377,7 @@ public final class Keys {
     }
 
     private static String modeOfDLedger(String enabled) {
-        if (truth(enabled)) return "raft";
+        if (BooleanWords.parse(enabled)) return "raft";
         throw new IllegalArgumentException("leave it away, and set mode to single, async or sync");
     }
 
@@ -385,14 +386,6 @@ public final class Keys {
             case "SYNC_FLUSH" -> "sync";
             case "ASYNC_FLUSH" -> "async";
             default -> throw new IllegalArgumentException("expected SYNC_FLUSH or ASYNC_FLUSH");
-        };
-    }
-
-    static boolean truth(String text) {
-        return switch (text.strip().toLowerCase(Locale.ROOT)) {
-            case "true", "yes", "on" -> true;
-            case "false", "no", "off" -> false;
-            default -> throw new IllegalArgumentException("expected true or false");
         };
     }
 

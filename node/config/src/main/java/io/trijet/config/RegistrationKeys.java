@@ -6,6 +6,7 @@ import io.trijet.api.PemFile;
 import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.text.BooleanWords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -41,7 +42,7 @@ final class RegistrationKeys {
             "foreign-brokers",
             "false",
             "brokers of Apache RocketMQ may register with this node's name server, so that its clients find them",
-            Keys::truth);
+            BooleanWords::parse);
 
     private RegistrationKeys() {}
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
+import io.trijet.protocol.text.BooleanWords;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.site.SiteSettings;
 import io.trijet.shard.config.NodeList;
@@ -34,14 +35,14 @@ final class SiteKeys {
                     "may-lead",
                     "true",
                     "mode raft: false has this node lead only until another one can take over",
-                    Keys::truth)
+                    BooleanWords::parse)
             .live();
 
     static final Key<Boolean> YIELD_WHEN_SLOW = new Key<>(
                     "yield-when-slow",
                     "true",
                     "mode raft: a node that is several times slower than the others transfers its leads",
-                    Keys::truth)
+                    BooleanWords::parse)
             .live();
 
     private SiteKeys() {}

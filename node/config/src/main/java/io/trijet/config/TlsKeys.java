@@ -2,6 +2,7 @@
 package io.trijet.config;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.trijet.protocol.text.BooleanWords;
 import io.trijet.runtime.tls.CertificateFiles;
 import io.trijet.runtime.tls.TlsMode;
 import io.trijet.runtime.tls.TlsSettings;
@@ -37,7 +38,7 @@ public final class TlsKeys {
                     + " default: as tls",
             TlsKeys::mode);
     public static final Key<Boolean> HTTP =
-            key("http-tls", "false", "the control API speaks https instead of http", Keys::truth);
+            key("http-tls", "false", "the control API speaks https instead of http", BooleanWords::parse);
     static final Key<ClientAuth> CLIENT_AUTH = key(
                     "tls-client-auth",
                     "none",

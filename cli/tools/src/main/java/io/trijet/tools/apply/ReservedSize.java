@@ -4,6 +4,7 @@ package io.trijet.tools.apply;
 import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.text.Units;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 /// Pure.
 public final class ReservedSize {
     private static final String DEFAULT = "default";
+    private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
 
     private ReservedSize() {}
 
@@ -23,9 +25,8 @@ public final class ReservedSize {
     /// The change of the topic's attributes for `500MiB`, `10GiB` or `default`.
     public static String change(String size) {
         var value = canonical(size)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("a topic's size is a whole number with its unit, such as"
-                                + " 500MiB, 10GiB or 2TiB, or 'default'; was '" + size + "'"));
+                .orElseThrow(() -> new IllegalArgumentException("a topic's size is a number with its unit, such as"
+                        + " 500MiB, 10GB or 1.5TiB, or 'default'; was '" + size + "'"));
         return "+" + Attributes.RESERVE_SIZE + "=" + attribute(value);
     }
 
@@ -41,9 +42,23 @@ public final class ReservedSize {
         return topic.withAttributes(attributes);
     }
 
-    /// `1GiB` for `1024MiB`, as `of` has it; empty if `text` is no size.
+    /// `1GiB` for `1024MiB`, as `of` has it; empty if `text` is no size. It needs a unit: a bare number could mean
+    /// anything, and deleted messages do not come back.
     public static Optional<String> canonical(String text) {
-        return text.equals(DEFAULT) ? Optional.of("") : spelled(text);
+        if (text.equals(DEFAULT)) return Optional.of("");
+        if (text.matches("[0-9. ]*")) return Optional.empty();
+        try {
+            return roundedUp(Units.bytes(text));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The attribute has six digits and a binary unit, so `10GB` becomes `9537MiB`: never less than was asked for.
+    private static Optional<String> roundedUp(long bytes) {
+        return UNITS.stream()
+                .flatMap(unit -> spelled(Math.ceilDiv(bytes, Units.bytes("1" + unit)) + unit).stream())
+                .findFirst();
     }
 
     /// In the largest unit without a fraction.

@@ -3,6 +3,8 @@ package io.trijet.tools.apply;
 
 import io.trijet.protocol.Attributes;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.text.Units;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -11,7 +13,6 @@ import java.util.TreeMap;
 public final class ReservedTime {
     private static final String DEFAULT = "default";
     private static final String NONE = "-1";
-    private static final int HOURS_OF_DAY = 24;
 
     private ReservedTime() {}
 
@@ -46,10 +47,14 @@ public final class ReservedTime {
 
     private static String hours(String time) {
         if (time.equals(DEFAULT)) return NONE;
-        if (!time.matches("[1-9][0-9]{0,5}[hd]"))
-            throw new IllegalArgumentException(
-                    "a topic's retention is a number of hours or days, or 'default'; was '" + time + "'");
-        int number = Integer.parseInt(time.substring(0, time.length() - 1));
-        return Integer.toString(time.endsWith("d") ? HOURS_OF_DAY * number : number);
+        var wrong = "a topic's retention is a whole number of hours, as 12h or 30d, or 'default'; was '" + time + "'";
+        Duration kept;
+        try {
+            kept = Units.duration(time);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(wrong, e);
+        }
+        if (kept.isZero() || !kept.equals(Duration.ofHours(kept.toHours()))) throw new IllegalArgumentException(wrong);
+        return Long.toString(kept.toHours());
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
+import io.trijet.protocol.text.BooleanWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -8,11 +9,13 @@ import java.util.function.Function;
 /// Values that a setting takes. `expected` tells people which; `read` gives a value its one spelling, and is empty
 /// for what is none.
 record Values(String expected, Function<String, Optional<String>> read) {
-    static final Values TRUTH = oneOf("true", "false");
+    static final Values TRUTH =
+            new Values("true or false", text -> BooleanWords.read(text).map(String::valueOf));
 
     static final Values RETENTION =
             new Values("a number of hours or days, as 12h or 30d, or default", ReservedTime::canonical);
-    static final Values RETENTION_SIZE = new Values("a size, as 500MiB or 10GiB, or default", ReservedSize::canonical);
+    static final Values RETENTION_SIZE =
+            new Values("a size in bytes with its unit, as 500MiB or 10GB, or default", ReservedSize::canonical);
 
     /// In any letter case.
     static Values oneOf(String... words) {

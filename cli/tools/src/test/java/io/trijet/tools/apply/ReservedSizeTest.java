@@ -20,6 +20,11 @@ final class ReservedSizeTest {
         "1024MiB, +reserve.size=1GiB",
         "1536GiB, +reserve.size=1536GiB",
         "4096TiB, +reserve.size=4096TiB",
+        "10GB, +reserve.size=9537MiB",
+        "10Gi, +reserve.size=10GiB",
+        "10 GiB, +reserve.size=10GiB",
+        "1.5GiB, +reserve.size=1536MiB",
+        "1000000MiB, +reserve.size=977GiB",
         "default, +reserve.size=-1"
     })
     void a_size_becomes_the_attribute(String size, String change) {
@@ -27,7 +32,7 @@ final class ReservedSizeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0GiB", "100", "10GB", "1.5GiB", "10 GiB", "-1", "1000000MiB"})
+    @ValueSource(strings = {"", "0GiB", "100", "10Gb", "-1", "1000000TiB"})
     void other_sizes_are_refused(String size) {
         assertThatThrownBy(() -> ReservedSize.change(size)).hasMessageContaining("'" + size + "'");
     }

@@ -14,13 +14,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ReservedTimeTest {
     @ParameterizedTest
-    @CsvSource({"1h, +reserve.time=1", "30d, +reserve.time=720", "default, +reserve.time=-1"})
+    @CsvSource({
+        "1h, +reserve.time=1",
+        "30d, +reserve.time=720",
+        "1.5d, +reserve.time=36",
+        "120 m, +reserve.time=2",
+        "default, +reserve.time=-1"
+    })
     void a_time_becomes_the_attribute_in_hours(String time, String change) {
         assertThat(ReservedTime.change(time)).isEqualTo(change);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0h", "90m", "1.5d", "30", "-1", "d"})
+    @ValueSource(strings = {"", "0h", "90m", "30", "-1", "d"})
     void other_times_are_refused(String time) {
         assertThatThrownBy(() -> ReservedTime.change(time)).hasMessageContaining("'" + time + "'");
     }

@@ -2,6 +2,7 @@
 package io.trijet.protocol.config;
 
 import io.trijet.environment.Address;
+import io.trijet.protocol.text.BooleanWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,7 +22,6 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
     public static final String USUAL_FILE = "/etc/trijet/trijet.conf";
 
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "[::]", "*");
-    private static final Set<String> TRUE = Set.of("true", "yes", "on");
     private static final String LOOPBACK = "127.0.0.1";
 
     public ClusterAddresses {
@@ -42,7 +42,8 @@ public record ClusterAddresses(List<Address> nameServers, String http, List<Stri
         boolean areElsewhere = members.values().stream().anyMatch(member -> !isLoopback(member));
         var elsewhere = areElsewhere ? members : Map.<String, Address>of();
         var http = Address.parse(values.getOrDefault("http-listen", "127.0.0.1:8071"));
-        boolean isSecured = TRUE.contains(values.getOrDefault("http-tls", "").toLowerCase(Locale.ROOT));
+        boolean isSecured =
+                BooleanWords.read(values.getOrDefault("http-tls", "")).orElse(false);
         var scheme = isSecured ? "https://" : "http://";
         var others = isLoopback(http)
                 ? List.<String>of()

@@ -19,7 +19,7 @@ public enum QuotaKind {
     /// Unit of a quota's value.
     public enum Unit {
         MESSAGES_A_SECOND("such as 1000/s"),
-        BYTES_A_SECOND("such as 500KB/s, 10MB/s or 16MiB/s"),
+        BYTES_A_SECOND("such as 500KB/s, 10MB/s or 16MiB/s (in bytes: Mb would be bits)"),
         COUNT("such as 50");
 
         private final String examples;
@@ -34,7 +34,7 @@ public enum QuotaKind {
 
     private static final String UNLIMITED_TEXT = "unlimited";
     private static final long MOST = 1_000_000_000_000L;
-    private static final Pattern VALUE = Pattern.compile("(\\d{1,13})([A-Za-z]*)(/s)?");
+    private static final Pattern VALUE = Pattern.compile("([^/]*)(/s)?");
 
     private final String option;
     private final Unit unit;
@@ -91,11 +91,11 @@ public enum QuotaKind {
     public long parse(String text) {
         if (text.equals(UNLIMITED_TEXT)) return UNLIMITED;
         var parts = VALUE.matcher(text);
-        if (!parts.matches() || (parts.group(3) != null && !isRate())) throw unreadable(text);
-        if (unit != Unit.BYTES_A_SECOND && !parts.group(2).isEmpty()) throw unreadable(text);
+        if (!parts.matches() || (parts.group(2) != null && !isRate())) throw unreadable(text);
+        if (unit != Unit.BYTES_A_SECOND && !parts.group(1).matches("[0-9]+ *")) throw unreadable(text);
         long value;
         try {
-            value = Units.TRAFFIC.parse(parts.group(1) + parts.group(2));
+            value = Units.TRAFFIC.parse(parts.group(1));
         } catch (IllegalArgumentException _) {
             throw unreadable(text);
         }

@@ -2,12 +2,16 @@
 package io.trijet.protocol.text;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The one parser and printer of numbers with units: `2500ms`, `72h`, `64MiB`, `10MB`. Immutable.
 public final class Units {
     private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(\\d{1,15})(?:\\.(\\d{1,3}))?\\s*([A-Za-z]*)");
+    /// Units that mean bits by convention. `mb` and `kb` in lower case are commonly bytes.
+    private static final Pattern BITS = Pattern.compile("[KMGT]b|(?i)[kmgt]i?(bits?|bps)");
 
     public static final Units MILLIS = new Units(
             "a duration such as 500ms, 2.5s, 10m, 72h or 3d",
@@ -17,29 +21,28 @@ public final class Units {
             new Unit("s", 1_000),
             new Unit("ms", 1));
 
-    public static final Units BYTES = new Units(
-            "a size such as 4096, 64KiB, 16MiB or 1GiB",
-            new Unit("TiB", 1L << 40),
-            new Unit("GiB", 1L << 30),
-            new Unit("MiB", 1L << 20),
-            new Unit("KiB", 1L << 10),
-            new Unit("", 1),
+    private static final List<Unit> BINARY = List.of(
+            new Unit("TiB", 1L << 40), new Unit("GiB", 1L << 30), new Unit("MiB", 1L << 20), new Unit("KiB", 1L << 10));
+    private static final List<Unit> DECIMAL =
+            List.of(new Unit("GB", 1_000_000_000), new Unit("MB", 1_000_000), new Unit("KB", 1_000));
+    /// Read and never printed. A single letter is a power of two, as in the JVM's options.
+    private static final List<Unit> OTHER_SIZES = List.of(
+            new Unit("TB", 1_000_000_000_000L),
+            new Unit("Ti", 1L << 40),
+            new Unit("Gi", 1L << 30),
+            new Unit("Mi", 1L << 20),
+            new Unit("Ki", 1L << 10),
+            new Unit("T", 1L << 40),
             new Unit("G", 1L << 30),
             new Unit("M", 1L << 20),
             new Unit("K", 1L << 10),
-            new Unit("B", 1));
-
-    /// Traffic is usually counted in powers of ten.
-    public static final Units TRAFFIC = new Units(
-            "a size such as 500KB or 10MiB",
-            new Unit("GB", 1_000_000_000),
-            new Unit("MB", 1_000_000),
-            new Unit("KB", 1_000),
-            new Unit("GiB", 1L << 30),
-            new Unit("MiB", 1L << 20),
-            new Unit("KiB", 1L << 10),
             new Unit("B", 1),
             new Unit("", 1));
+
+    public static final Units BYTES = sizes(BINARY, List.of(new Unit("", 1)), DECIMAL);
+
+    /// Reads the same sizes as `BYTES`, and prints them in powers of ten, as traffic is usually counted.
+    public static final Units TRAFFIC = sizes(DECIMAL, BINARY, List.of(new Unit("B", 1)));
 
     private record Unit(String name, long factor) {}
 
@@ -49,6 +52,22 @@ public final class Units {
     private Units(String expected, Unit... units) {
         this.expected = expected;
         this.units = List.of(units);
+    }
+
+    /// The order of the units is the preference of `format`.
+    private static Units sizes(List<Unit> first, List<Unit> second, List<Unit> third) {
+        return new Units(
+                "a size such as 4096, 64KiB, 500MB or 1.5GiB",
+                Stream.of(first, second, third, OTHER_SIZES)
+                        .flatMap(List::stream)
+                        .toArray(Unit[]::new));
+    }
+
+    /// For an option whose bare number counts `bareUnit`: `5` and `5s` are the same if that is a second.
+    public static Duration duration(String text, ChronoUnit bareUnit) {
+        return text.strip().matches("[0-9]{1,12}")
+                ? Duration.of(Long.parseLong(text.strip()), bareUnit)
+                : duration(text);
     }
 
     public static Duration duration(String text) {
@@ -63,6 +82,9 @@ public final class Units {
     public long parse(String text) {
         var parts = NUMBER_AND_UNIT.matcher(text.strip());
         boolean isNumber = parts.matches();
+        if (isNumber && BITS.matcher(parts.group(3)).matches())
+            throw new IllegalArgumentException(
+                    "'" + parts.group(3) + "' means bits, and sizes count bytes; expected " + expected);
         long factor = units.stream()
                 .filter(unit -> isNumber && unit.name.equalsIgnoreCase(parts.group(3)))
                 .findFirst()

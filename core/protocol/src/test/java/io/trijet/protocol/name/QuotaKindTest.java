@@ -17,6 +17,8 @@ class QuotaKindTest {
         "10MB/s, 10000000, 10MB/s",
         "16mib, 16777216, 16MiB/s",
         "1500KB/s, 1500000, 1500KB/s",
+        "1.5 MB/s, 1500000, 1500KB/s",
+        "10Mi/s, 10485760, 10MiB/s",
         "999, 999, 999B/s",
         "1B/s, 1, 1B/s",
         "1000GB/s, 1000000000000, 1000GB/s"
@@ -44,7 +46,7 @@ class QuotaKindTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1001GB", "10Mb/s/s", "10XB"})
+    @CsvSource({"1001GB", "10Mb/s/s", "10XB", "50Mb/s", "50Mbit/s", "50Mbps"})
     void other_rates_of_bytes_are_refused(String text) {
         assertThatThrownBy(() -> BYTES_IN.parse(text)).hasMessageContaining("10MB/s");
     }
