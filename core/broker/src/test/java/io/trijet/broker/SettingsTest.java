@@ -8,9 +8,12 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.Credentials;
+import io.trijet.protocol.body.CatalogLimits;
+import io.trijet.protocol.body.CatalogLimits.Gated;
 import io.trijet.protocol.body.ScopedSettings;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.body.UserInfo;
+import io.trijet.protocol.config.ConfigText;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.replication.FeatureLevel;
@@ -19,6 +22,8 @@ import io.trijet.shard.config.AccessMode;
 import io.trijet.shard.config.AccessSettings;
 import io.trijet.shard.config.Limit;
 import io.trijet.shard.config.UserSecrets;
+import java.lang.foreign.ValueLayout;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -193,6 +198,29 @@ final class SettingsTest {
         cluster.start();
         assertThat(change(client(0), "cluster", Map.of("max-topics", "1")).remark())
                 .contains("trijet upgrade --finish");
+    }
+
+    @Test
+    void unsetting_a_key_of_a_node_that_never_existed_is_rejected() {
+        cluster.start();
+        var unset = new SettingsChange(new TreeMap<>(), List.of("retention")).encode();
+        assertThat(client(0).ask(RequestCode.CHANGE_SETTINGS, Fields.of("scope", "node:nosuch"), unset).remark())
+                .contains("there is no node nosuch");
+    }
+
+    @Test
+    void tools_learn_before_a_change_what_waits_for_the_end_of_an_upgrade() throws Exception {
+        for (var node : cluster.nodes) FeatureLevel.begin(node.machine.disk(), FeatureLevel.SETTINGS);
+        cluster.start();
+        var wanted = new TreeMap<String, SortedMap<String, String>>();
+        wanted.put("cluster", new TreeMap<>(Map.of("may-lead", "true")));
+        assertThat(check(client(1), wanted).remark()).contains("trijet upgrade --finish");
+
+        var body = client(1).ask(RequestCode.GET_BROKER_CONFIG, Fields.NONE).body();
+        var limits = CatalogLimits.of(
+                ConfigText.of(body.toArray(ValueLayout.JAVA_BYTE)).values(new ArrayList<>()));
+        assertThat(limits.unavailable()).containsExactlyInAnyOrder(Gated.PRIORITIES, Gated.RETRY_DELAYS);
+        assertThat(limits.counts()).containsEntry(CatalogLimits.MAX_QUEUES, 1024);
     }
 
     @Test

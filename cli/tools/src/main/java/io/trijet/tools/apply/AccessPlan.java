@@ -11,16 +11,19 @@ import io.trijet.tools.apply.WantedState.Section;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.UserAdmin;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /// What has to be done so that users, roles and their policies are as files want them. `roles` are those that users
-/// are given. Pure but for `run`.
+/// are given, and `self` is the user as whom this is done. Pure but for `run` and `finish`.
 record AccessPlan(
+        String self,
         List<Change> userChanges,
         List<String> notes,
         List<UserInfo> creations,
@@ -33,6 +36,7 @@ record AccessPlan(
     /// What is not wanted is deleted only if `prunes`, and never the user `self`, as whom this is done.
     static AccessPlan of(WantedState wanted, PresentState present, boolean prunes, String self, Faults faults) {
         var plan = new AccessPlan(
+                self,
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
@@ -146,19 +150,41 @@ record AccessPlan(
         return Stream.concat(userChanges.stream(), policies.changes().stream());
     }
 
-    /// Makes all but the deletions. Users are given roles that there are by then.
+    /// Makes all but what `finish` does. Users are given roles that there are by then.
     void run(UserAdmin users) throws Failure {
-        for (var user : creations) users.create(user);
-        for (var user : updates) users.update(user);
+        for (var user : sorted(creations, this::creationRank)) users.create(user);
+        for (var user : sorted(updates, user -> isRevoking(user) ? 1 : 0)) if (!locksOut(user)) users.update(user);
         for (var acl : policies.puts()) users.put(acl);
         for (var given : roles.entrySet()) users.giveRoles(given.getKey(), given.getValue());
     }
 
-    void delete(UserAdmin users) throws Failure {
+    private static List<UserInfo> sorted(List<UserInfo> users, ToIntFunction<UserInfo> rank) {
+        return users.stream().sorted(Comparator.comparingInt(rank)).toList();
+    }
+
+    /// Once there is a super user, only such users may create others.
+    private int creationRank(UserInfo user) {
+        if (user.name().equals(self)) return 0;
+        return user.isSuper().orElse(false) ? 2 : 1;
+    }
+
+    /// Comes after the others, because the cluster keeps its last super user.
+    private static boolean isRevoking(UserInfo update) {
+        return !update.isSuper().orElse(true) || !update.isEnabled().orElse(true);
+    }
+
+    /// After such an update the cluster would reject the remaining requests.
+    private boolean locksOut(UserInfo update) {
+        return update.name().equals(self) && (update.password().isPresent() || isRevoking(update));
+    }
+
+    /// The last step of a run: the deletions, and a change of the user as whom it runs.
+    void finish(UserAdmin users) throws Failure {
         for (var removal : policies.removals()) {
             if (removal.isDefault()) users.removeDefault(removal.user(), removal.resource());
             else users.removeAcl(removal.user(), removal.resource());
         }
         for (var user : deletions) users.delete(user);
+        for (var user : updates) if (locksOut(user)) users.update(user);
     }
 }

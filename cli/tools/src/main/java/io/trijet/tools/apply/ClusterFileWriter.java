@@ -7,6 +7,7 @@ import io.trijet.protocol.access.AddressRange;
 import io.trijet.protocol.access.PolicyEntry;
 import io.trijet.protocol.access.RoleName;
 import io.trijet.protocol.body.NamedConfig;
+import io.trijet.protocol.name.Names;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.tools.apply.WantedState.Section;
 import java.io.IOException;
@@ -31,7 +32,10 @@ public final class ClusterFileWriter {
     /// The file's sections, as maps, lists, texts, numbers and truth values.
     public static Map<String, Object> describe(PresentState present) {
         var sections = new LinkedHashMap<String, Object>();
-        sections.put(Section.TOPICS.key(), named(Settings.OF_TOPIC, present.topics()));
+        var topics = named(Settings.OF_DEAD_LETTERS, present.topics(Names::isDeadLetterTopic));
+        topics.values().removeIf(Map.of()::equals);
+        topics.putAll(named(Settings.OF_TOPIC, present.topics(topic -> !Names.isDeadLetterTopic(topic))));
+        sections.put(Section.TOPICS.key(), topics);
         sections.put(Section.GROUPS.key(), named(Settings.OF_GROUP, present.groups()));
         var users = new LinkedHashMap<String, Object>();
         present.users().forEach((name, account) -> {

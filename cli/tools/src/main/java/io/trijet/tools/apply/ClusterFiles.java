@@ -4,6 +4,8 @@ package io.trijet.tools.apply;
 import io.trijet.protocol.Limits;
 import io.trijet.protocol.NameRules;
 import io.trijet.protocol.body.NamedConfig;
+import io.trijet.protocol.config.ConfigText;
+import io.trijet.protocol.name.Names;
 import io.trijet.protocol.text.NearestName;
 import io.trijet.tools.apply.WantedState.Section;
 import io.trijet.tools.apply.YamlValue.Member;
@@ -11,13 +13,11 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,17 +30,8 @@ import java.util.TreeMap;
 ///
 /// Owned by one thread, for one reading.
 public final class ClusterFiles {
-    /// How long a name may be is a matter of the cluster's configuration.
-    private static final Limits ANY_LENGTH = new Limits(
-            Limits.DEFAULT.frameBytes(),
-            Limits.DEFAULT.headerBytes(),
-            Limits.DEFAULT.headerFields(),
-            Limits.DEFAULT.bodyBytes(),
-            Limits.DEFAULT.propertiesBytes(),
-            Short.MAX_VALUE,
-            Short.MAX_VALUE,
-            Short.MAX_VALUE,
-            Limits.DEFAULT.batchMessages());
+    /// Sections that begin so are ignored, as in Docker Compose: they hold anchors.
+    private static final String EXTENSION_PREFIX = "x-";
 
     private final Faults faults = new Faults();
     private final PolicyReader policyReader = new PolicyReader(faults);
@@ -53,7 +44,8 @@ public final class ClusterFiles {
     private final SortedMap<String, WantedRole> roles = new TreeMap<>();
     private final SortedMap<String, WantedUser> users = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, String>> settings = new TreeMap<>();
-    private final Map<String, Place> places = new HashMap<>();
+    private final Places places = new Places();
+    private final List<String> emptyFiles = new ArrayList<>();
 
     private ClusterFiles(Map<String, String> environment, InputStream standardInput) {
         userReader = new UserReader(new SecretSource(environment), policyReader, faults);
@@ -66,20 +58,31 @@ public final class ClusterFiles {
         var files = new ClusterFiles(environment, standardInput);
         for (var name : names) files.read(name);
         files.faults.check();
-        return new WantedState(files.sections, files.topics, files.groups, files.roles, files.users, files.settings);
+        if (files.sections.isEmpty())
+            throw new Failure(
+                    ExitCode.CONFIGURATION,
+                    String.join(", ", files.emptyFiles) + ": empty, so there is nothing to compare or apply",
+                    "the sections are " + String.join(", ", Section.KEYS) + "; trijet export prints a cluster's");
+        return new WantedState(
+                files.sections,
+                files.topics,
+                files.groups,
+                files.roles,
+                files.users,
+                files.settings,
+                files.places,
+                files.emptyFiles);
     }
 
     private void read(String name) throws Failure {
         try {
             if (name.equals("-")) {
-                read("standard input", new InputStreamReader(standardInput, StandardCharsets.UTF_8));
+                read("standard input", standardInput.readAllBytes());
                 return;
             }
-            for (var file : files(Path.of(name))) {
-                try (var text = Files.newBufferedReader(file)) {
-                    read(file.toString(), text);
-                }
-            }
+            for (var file : files(Path.of(name))) read(file.toString(), Files.readAllBytes(file));
+        } catch (NoSuchFileException e) {
+            throw new Failure(ExitCode.USAGE, "there is no file " + e.getFile(), "nothing was changed", e);
         } catch (IOException e) {
             throw new Failure(ExitCode.USAGE, name + " cannot be read: " + e, "nothing was changed", e);
         }
@@ -96,9 +99,12 @@ public final class ClusterFiles {
         }
     }
 
-    private void read(String file, Reader text) throws Failure {
-        for (var document : YamlValue.documents(file, text)) {
+    private void read(String file, byte[] bytes) throws Failure {
+        boolean isEmpty = true;
+        for (var document : YamlValue.documents(file, ConfigText.text(bytes))) {
             for (var member : document.members("sections such as topics, groups and users", faults)) {
+                if (member.key().startsWith(EXTENSION_PREFIX)) continue;
+                isEmpty = false;
                 var section = Section.of(member.key());
                 if (section.isPresent()) read(section.get(), member);
                 else
@@ -108,27 +114,33 @@ public final class ClusterFiles {
                                     + NearestName.hint(member.key(), Section.KEYS));
             }
         }
+        if (isEmpty) emptyFiles.add(file);
     }
 
     /// An empty section may have lost its lines: only `{}` says that there shall be nothing.
     private void read(Section section, Member all) {
         sections.add(section);
+        places.addSection(section, all.place());
         if (all.value().isNothing())
             faults.add(all.place(), all.key() + " is empty: write '" + all.key() + ": {}' if there shall be none");
         for (var member : all.value().members("names with their settings", faults)) {
-            var before = places.putIfAbsent(section + " " + member.key(), member.place());
-            if (before != null) {
-                faults.add(member.place(), "'" + member.key() + "' is also at " + before);
+            var before = places.add(section, member);
+            if (before.isPresent()) {
+                faults.add(member.place(), "'" + member.key() + "' is also at " + before.get());
                 continue;
             }
             var name = member.key();
             switch (section) {
                 case TOPICS -> {
                     check(member, topicFault(name));
-                    topics.put(name, values(member, Settings.OF_TOPIC));
+                    topics.put(
+                            name,
+                            values(
+                                    member,
+                                    Names.isDeadLetterTopic(name) ? Settings.OF_DEAD_LETTERS : Settings.OF_TOPIC));
                 }
                 case GROUPS -> {
-                    check(member, NameRules.groupFault(name, ANY_LENGTH));
+                    check(member, NameRules.groupFault(name, Limits.DEFAULT));
                     groups.put(name, values(member, Settings.OF_GROUP));
                 }
                 case ROLES -> roles.put(name, policyReader.role(member));
@@ -144,9 +156,11 @@ public final class ClusterFiles {
     }
 
     private static Optional<String> topicFault(String topic) {
+        if (Names.isDeadLetterTopic(topic))
+            return NameRules.groupFault(Names.groupOf(topic).orElseThrow(), Limits.DEFAULT);
         return PresentState.isOfSystem(topic)
                 ? Optional.of("topic " + topic + " is one of the cluster's own")
-                : NameRules.topicFault(topic, ANY_LENGTH);
+                : NameRules.topicFault(topic, Limits.DEFAULT);
     }
 
     private <C extends NamedConfig<C>> Map<String, String> values(Member named, Settings<C> settings) {

@@ -44,7 +44,7 @@ record ConfigPlan<C extends NamedConfig<C>>(
             Map<String, String> values,
             SortedMap<String, SortedMap<String, C>> present) {
         var elsewhere = elsewhere(name, present);
-        var all = new HashMap<>(elsewhere.isEmpty() ? settings.initial() : Map.of());
+        var all = new HashMap<>(elsewhere.isEmpty() ? settings.initial().apply(name) : Map.of());
         all.putAll(values);
         var origin = elsewhere.orElseGet(() -> settings.usual().apply(name));
         Map<Change, List<String>> different = new LinkedHashMap<>();

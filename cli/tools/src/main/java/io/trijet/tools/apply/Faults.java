@@ -5,14 +5,16 @@ import io.trijet.protocol.text.NearestName;
 import io.trijet.tools.apply.YamlValue.Member;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /// What is wrong with the files. All of it is told at once, each with its place.
 final class Faults {
     private static final int MOST = 20;
 
-    private final List<String> found = new ArrayList<>();
+    /// A fault in an anchor is found for each of its aliases.
+    private final Set<String> found = new LinkedHashSet<>();
 
     void add(Place place, String what) {
         found.add(place + ": " + what);
@@ -26,7 +28,7 @@ final class Faults {
     /// Throws if there is any.
     void check() throws Failure {
         if (found.isEmpty()) return;
-        var told = String.join("\n", found.subList(0, Math.min(found.size(), MOST)));
+        var told = String.join("\n", found.stream().limit(MOST).toList());
         int more = found.size() - MOST;
         throw new Failure(
                 ExitCode.CONFIGURATION, told + (more > 0 ? "\nand " + more + " more" : ""), "nothing was changed");

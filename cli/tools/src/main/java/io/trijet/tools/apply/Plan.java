@@ -3,6 +3,7 @@ package io.trijet.tools.apply;
 
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.name.Names;
 import io.trijet.tools.apply.Change.Kind;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.TopicAdmin;
@@ -30,7 +31,10 @@ public record Plan(
     /// is done: it is never deleted.
     public static Plan of(WantedState wanted, PresentState present, boolean prunes, String self) throws Failure {
         var faults = new Faults();
-        var topics = ConfigPlan.of(Settings.OF_TOPIC, wanted.topics(), present.topics(), prunes);
+        // Dead letters are never pruned: their topics are the broker's.
+        var compared = present.topics(
+                topic -> !Names.isDeadLetterTopic(topic) || wanted.topics().containsKey(topic));
+        var topics = ConfigPlan.of(Settings.OF_TOPIC, wanted.topics(), compared, prunes);
         var plan = new Plan(
                 SettingsPlan.of(wanted.settings(), present.settings(), prunes),
                 AccessPlan.of(wanted, present, prunes, self, faults),
@@ -90,7 +94,8 @@ public record Plan(
         return change.kind() == Kind.DELETE;
     }
 
-    /// Makes the changes. Limits come first: they may have to be higher for the rest. Topics come after users and
+    /// Makes the changes. Limits are set first and removed last: the rest may need higher ones. Topics come after users
+    /// and
     /// groups: as soon as one is there, clients may use it.
     ///
     /// What shall be kept always has a time that keeps it, also if this is interrupted: topics get times of their
@@ -103,11 +108,12 @@ public record Plan(
         for (var topic : newFifoTopics()) cluster.createMissingTopic(topic);
         put(topicsWithRetention(true), cluster::putTopics);
         settings.run(admins.settings(), true);
-        settings.delete(admins.settings());
+        settings.delete(admins.settings(), true);
         put(topicsWithRetention(false), cluster::putTopics);
         for (var topic : topics.deletions()) cluster.deleteTopic(topic);
         for (var group : groups.deletions()) cluster.deleteGroup(group, false);
-        access.delete(admins.users());
+        settings.delete(admins.settings(), false);
+        access.finish(admins.users());
     }
 
     /// Each is created on all broker names in one step: the next run would not add those that an interrupted one left

@@ -18,9 +18,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// What a cluster has, without what is the system's: topics and groups by broker name, users and policies by user,
+/// What a cluster has, without what is the system's but with its dead-letter topics: topics and groups by broker name,
+/// users and policies by user,
 /// quotas and settings by scope. Policies of roles are there by `RoleName`.
 public record PresentState(
         SortedMap<String, SortedMap<String, TopicConfig>> topics,
@@ -39,7 +41,9 @@ public record PresentState(
             var system = cluster.systemTopics();
             topics = cluster.topicsByBroker();
             for (var each : topics.values())
-                each.keySet().removeIf(topic -> system.contains(topic) || isOfSystem(topic));
+                each.keySet()
+                        .removeIf(topic ->
+                                !Names.isDeadLetterTopic(topic) && (system.contains(topic) || isOfSystem(topic)));
         }
         if (sections.contains(Section.GROUPS)) {
             groups = cluster.groupsByBroker();
@@ -65,6 +69,17 @@ public record PresentState(
     /// Whether the settings of a scope are quotas.
     static boolean hasQuotas(String scope) {
         return SettingScope.parse(scope).filter(ScopeReader::hasQuotas).isPresent();
+    }
+
+    /// The topics of each broker name with this kind of name.
+    SortedMap<String, SortedMap<String, TopicConfig>> topics(Predicate<String> isWanted) {
+        var some = new TreeMap<String, SortedMap<String, TopicConfig>>();
+        topics.forEach((broker, all) -> {
+            var own = new TreeMap<>(all);
+            own.keySet().removeIf(isWanted.negate());
+            some.put(broker, own);
+        });
+        return some;
     }
 
     /// Without `Role:`.

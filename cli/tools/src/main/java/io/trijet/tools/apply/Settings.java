@@ -7,6 +7,7 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.NamedConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.json.JsonObject;
+import io.trijet.protocol.name.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
 record Settings<C extends NamedConfig<C>>(
         String what,
         Function<String, C> usual,
-        Map<String, String> initial,
+        Function<String, Map<String, String>> initial,
         Predicate<C> staysPut,
         List<Setting<C>> all) {
     private static final String TYPE = "message.type";
@@ -32,7 +33,7 @@ record Settings<C extends NamedConfig<C>>(
     static final Settings<TopicConfig> OF_TOPIC = new Settings<>(
             "topic",
             name -> TopicConfig.of(name, 0, Permission.READ_WRITE),
-            Map.of("queues", "8"),
+            name -> Map.of("queues", Names.isDeadLetterTopic(name) ? "1" : "8"),
             topic -> topic.isFifo() || "PRIORITY".equals(topic.attributes().get(TYPE)),
             List.<Setting<TopicConfig>>of(
                     new Setting<>(
@@ -65,10 +66,20 @@ record Settings<C extends NamedConfig<C>>(
                             topic -> Boolean.toString(topic.ordered()),
                             (topic, truth) -> topic.with(one("order", truth)))));
 
+    /// The broker creates these topics, and decides everything about them but how long their messages are kept.
+    static final Settings<TopicConfig> OF_DEAD_LETTERS = new Settings<>(
+            "dead-letter topic",
+            OF_TOPIC.usual,
+            OF_TOPIC.initial,
+            OF_TOPIC.staysPut,
+            OF_TOPIC.all.stream()
+                    .filter(setting -> setting.key().startsWith("retention"))
+                    .toList());
+
     static final Settings<GroupConfig> OF_GROUP = new Settings<>(
             "group",
             GroupConfig::named,
-            Map.of(),
+            _ -> Map.of(),
             _ -> false,
             List.<Setting<GroupConfig>>of(
                     new Setting<>(

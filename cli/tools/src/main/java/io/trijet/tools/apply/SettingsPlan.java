@@ -4,6 +4,7 @@ package io.trijet.tools.apply;
 import io.trijet.protocol.body.SettingsChange;
 import io.trijet.protocol.name.QuotaKind;
 import io.trijet.protocol.name.SettingScope;
+import io.trijet.protocol.text.Units;
 import io.trijet.tools.apply.Change.Detail;
 import io.trijet.tools.apply.Change.Kind;
 import io.trijet.tools.exit.Failure;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /// What has to be set and removed, by scope, so that quotas and settings are as files want them. Pure but for `run`
 /// and `delete`.
@@ -24,8 +24,6 @@ record SettingsPlan(
         SortedMap<String, List<String>> removals) {
     /// How the keys `retention` and `retention-size` begin.
     private static final String RETENTION = "retention";
-    /// Two whole numbers with the same unit, such as `48h 72h`.
-    private static final Pattern SAME_UNIT = Pattern.compile("([0-9]{1,15})([A-Za-z]*) ([0-9]{1,15})\\2");
 
     /// What is not wanted is removed only if `prunes`.
     static SettingsPlan of(
@@ -71,15 +69,19 @@ record SettingsPlan(
     List<String> warnings() {
         return changes.stream()
                 .filter(change -> change.name().contains(" " + RETENTION))
-                .filter(change -> change.settings().stream().noneMatch(SettingsPlan::isIncrease))
+                .filter(change -> change.settings().stream().noneMatch(detail -> isIncrease(change, detail)))
                 .map(change -> change + ": if the nodes keep more now, this deletes an unknown number of messages of"
                         + " all topics without a longer retention of their own")
                 .toList();
     }
 
-    private static boolean isIncrease(Detail detail) {
-        var values = SAME_UNIT.matcher(detail.before() + " " + detail.after());
-        return values.matches() && Long.parseLong(values.group(3)) >= Long.parseLong(values.group(1));
+    private static boolean isIncrease(Change change, Detail detail) {
+        var units = change.name().endsWith(RETENTION) ? Units.MILLIS : Units.BYTES;
+        try {
+            return units.parse(detail.after()) >= units.parse(detail.before());
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
     }
 
     /// Sets how long the log is kept, or all else that is wanted.
@@ -97,9 +99,15 @@ record SettingsPlan(
         return part;
     }
 
-    void delete(SettingsAdmin settings) throws Failure {
-        for (var scope : removals.entrySet())
-            settings.change(scope(scope.getKey()), new SettingsChange(Collections.emptySortedMap(), scope.getValue()));
+    /// Removes the settings of how long the log is kept, or all others that are not wanted.
+    void delete(SettingsAdmin settings, boolean isOfRetention) throws Failure {
+        for (var scope : removals.entrySet()) {
+            var keys = scope.getValue().stream()
+                    .filter(key -> key.startsWith(RETENTION) == isOfRetention)
+                    .toList();
+            if (!keys.isEmpty())
+                settings.change(scope(scope.getKey()), new SettingsChange(Collections.emptySortedMap(), keys));
+        }
     }
 
     private static SettingScope scope(String text) {

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
+import io.trijet.protocol.ResponseCode;
+import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.Refusal;
 import io.trijet.tools.wire.SettingsAdmin;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -16,14 +19,16 @@ import java.util.stream.Stream;
 /// What files say of a cluster. Of topics and groups these are values by name and key of `Settings`, of quotas and
 /// settings by scope and by the cluster's own key.
 ///
-/// `sections` are those that any file has: of others nothing is asked, changed or deleted.
+/// `sections` are those that any file has: of others nothing is asked, changed or deleted. `emptyFiles` have none.
 public record WantedState(
         Set<Section> sections,
         SortedMap<String, Map<String, String>> topics,
         SortedMap<String, Map<String, String>> groups,
         SortedMap<String, WantedRole> roles,
         SortedMap<String, WantedUser> users,
-        SortedMap<String, SortedMap<String, String>> settings) {
+        SortedMap<String, SortedMap<String, String>> settings,
+        Places places,
+        List<String> emptyFiles) {
     /// Part of a file.
     public enum Section {
         TOPICS("topics"),
@@ -62,12 +67,54 @@ public record WantedState(
         roles = Collections.unmodifiableSortedMap(new TreeMap<>(roles));
         users = Collections.unmodifiableSortedMap(new TreeMap<>(users));
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+        emptyFiles = List.copyOf(emptyFiles);
     }
 
     /// The same with quotas and settings as the cluster writes them, which it has checked.
     public WantedState checked(SettingsAdmin cluster) throws Failure {
-        return settings.isEmpty()
-                ? this
-                : new WantedState(sections, topics, groups, roles, users, cluster.checked(settings));
+        if (settings.isEmpty()) return this;
+        try {
+            return new WantedState(
+                    sections, topics, groups, roles, users, cluster.checked(settings), places, emptyFiles);
+        } catch (Refusal refusal) {
+            if (refusal.code() != ExitCode.REFUSED || refusal.responseCode() == ResponseCode.NO_PERMISSION)
+                throw refusal;
+            var faults = new Faults();
+            locate(refusal.remark(), cluster, faults);
+            faults.check();
+            throw refusal;
+        }
+    }
+
+    /// The cluster names no scope, so each setting is checked alone. Those that fail only together, or for another
+    /// reason alone, are reported at the first scope.
+    private void locate(String remark, SettingsAdmin cluster, Faults faults) throws Failure {
+        var scopes = settings.keySet().stream()
+                .filter(scope -> !PresentState.hasQuotas(scope))
+                .toList();
+        boolean isFound = false;
+        for (var scope : scopes) {
+            for (var setting :
+                    settings.getOrDefault(scope, Collections.emptySortedMap()).entrySet()) {
+                var own = remarkOn(scope, setting, cluster).filter(remark::contains);
+                own.ifPresent(why -> faults.add(places.of(Section.SETTINGS, scope, setting.getKey()), why));
+                isFound |= own.isPresent();
+            }
+        }
+        if (isFound) return;
+        if (scopes.isEmpty()) faults.add(places.of(Section.QUOTAS, settings.firstKey()), remark);
+        else faults.add(places.of(Section.SETTINGS, scopes.getFirst()), remark);
+    }
+
+    private static Optional<String> remarkOn(String scope, Map.Entry<String, String> setting, SettingsAdmin cluster)
+            throws Failure {
+        try {
+            var one = new TreeMap<String, SortedMap<String, String>>();
+            one.put(scope, new TreeMap<>(Map.of(setting.getKey(), setting.getValue())));
+            var _ = cluster.checked(one);
+            return Optional.empty();
+        } catch (Refusal refusal) {
+            return Optional.of(refusal.remark());
+        }
     }
 }

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
+import io.trijet.protocol.config.ConfigText;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
-import java.io.Reader;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,13 +32,17 @@ import org.yaml.snakeyaml.resolver.Resolver;
 /// Scalars are texts as they were written: a topic called `no` or `007` keeps its name, and whoever expects a number
 /// reads one.
 record YamlValue(String file, Node node) {
+    private static final String MERGE = "<<";
+
     /// One member of a mapping. `place` is that of its key.
     record Member(String key, Place place, YamlValue value) {}
 
     /// The documents of a file. Throws with the place of what is no YAML.
-    static List<YamlValue> documents(String file, Reader text) throws Failure {
+    static List<YamlValue> documents(String file, String text) throws Failure {
         var options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
+        // Many topics may share one anchor. Aliases are never expanded here, so they cannot multiply.
+        options.setMaxAliasesForCollections(Integer.MAX_VALUE);
         var documents = new ArrayList<YamlValue>();
         try {
             // Not by `Yaml`, which needs java.beans: the package's Java runtime does without.
@@ -86,23 +94,55 @@ record YamlValue(String file, Node node) {
     }
 
     /// The members of a mapping, each key once; none if nothing stands there.
+    ///
+    /// A merge key (`<<: *usual`, or a list of aliases) adds the members that the mapping lacks. Of several merged
+    /// mappings the earlier one wins.
     List<Member> members(String expected, Faults faults) {
+        var members = new LinkedHashMap<String, Member>();
+        var visited = Collections.newSetFromMap(new IdentityHashMap<Node, Boolean>());
+        var waiting = new ArrayDeque<YamlValue>();
+        if (!isNothing()) waiting.push(this);
+        while (!waiting.isEmpty()) {
+            var next = waiting.pop();
+            if (!visited.add(next.node)) continue;
+            var merged = new ArrayList<YamlValue>();
+            for (var member : next.ownMembers(expected, faults)) {
+                if (member.key().equals(MERGE)) merged.addAll(member.value().merged());
+                else members.putIfAbsent(member.key(), member);
+            }
+            merged.reversed().forEach(waiting::push);
+        }
+        return List.copyOf(members.values());
+    }
+
+    /// The mappings that this value of a merge key names.
+    private List<YamlValue> merged() {
+        return node instanceof SequenceNode list
+                ? list.getValue().stream()
+                        .map(each -> new YamlValue(file, each))
+                        .toList()
+                : List.of(this);
+    }
+
+    private List<Member> ownMembers(String expected, Faults faults) {
         var members = new ArrayList<Member>();
-        if (isNothing()) return members;
         if (!(node instanceof MappingNode mapping)) {
-            faults.add(place(), "expected " + expected);
+            faults.add(place(), "expected " + expected + (node instanceof SequenceNode ? ", not a list" : ""));
             return members;
         }
         Map<String, Place> seen = new HashMap<>();
         for (var tuple : mapping.getValue()) {
             var key = new YamlValue(file, tuple.getKeyNode());
+            var value = new YamlValue(file, tuple.getValueNode());
             if (!(key.node instanceof ScalarNode name)) {
                 faults.add(key.place(), "a key is one word");
                 continue;
             }
-            var before = seen.putIfAbsent(name.getValue(), key.place());
+            if ((name.getValue() + value.text().orElse("")).indexOf(ConfigText.REPLACEMENT) >= 0)
+                faults.add(key.place(), "this line is not UTF-8: save the file as UTF-8");
+            var before = name.getValue().equals(MERGE) ? null : seen.putIfAbsent(name.getValue(), key.place());
             if (before != null) faults.add(key.place(), "'" + name.getValue() + "' is also in line " + before.line());
-            else members.add(new Member(name.getValue(), key.place(), new YamlValue(file, tuple.getValueNode())));
+            else members.add(new Member(name.getValue(), key.place(), value));
         }
         return members;
     }

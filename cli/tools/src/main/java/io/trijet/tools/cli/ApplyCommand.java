@@ -3,8 +3,10 @@ package io.trijet.tools.cli;
 
 import io.trijet.protocol.access.Credentials;
 import io.trijet.tools.apply.Change;
+import io.trijet.tools.apply.ClusterFacts;
 import io.trijet.tools.apply.ClusterFiles;
 import io.trijet.tools.apply.Plan;
+import io.trijet.tools.apply.PlanCheck;
 import io.trijet.tools.apply.PresentState;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -24,9 +26,10 @@ import picocli.CommandLine.Option;
         name = "apply",
         header = "Create topics, groups, users and quotas from a file",
         description = {
-            "Makes topics, consumer groups, users, roles, policies, quotas and settings as files describe them.",
-            "Can be repeated: what is so already stays, and an interrupted run is finished by the next. docs/apply.md has",
-            "the files' keys."
+            "Creates and changes topics, consumer groups, users, roles, policies, quotas and settings as"
+                    + " files describe them.",
+            "Can be repeated: what is already so stays, and an interrupted run is finished by the next."
+                    + " docs/apply.md has the files' keys."
         })
 public final class ApplyCommand implements Callable<Integer> {
     @Mixin
@@ -62,6 +65,9 @@ public final class ApplyCommand implements Callable<Integer> {
         var present = PresentState.read(admins, wanted.sections());
         var self = OwnCredentials.known().map(Credentials::user).orElse("");
         var plan = Plan.of(wanted, present, prunes, self);
+        var check = new PlanCheck(wanted, present, plan, ClusterFacts.read(admins, wanted));
+        check.requireAccepted();
+        check.notes().forEach(context.output::tell);
         plan.notes().forEach(context.output::tell);
         var warnings = plan.warnings(admins);
         if (isDryRun) {

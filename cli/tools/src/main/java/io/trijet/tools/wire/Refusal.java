@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.wire;
 
+import io.trijet.protocol.Frame;
 import io.trijet.tools.exit.Failure;
 
 /// A broker or name server has answered a request, but not with success.
@@ -8,13 +9,20 @@ public final class Refusal extends Failure {
     private static final long serialVersionUID = 1;
 
     private final int responseCode;
+    private final String remark;
 
-    Refusal(int exitCode, int responseCode, String message, String hint) {
-        super(exitCode, message, hint);
-        this.responseCode = responseCode;
+    Refusal(int exitCode, int request, Frame answer, String hint) {
+        super(exitCode, "request " + request + " was answered " + answer.code() + ": " + answer.remark(), hint);
+        responseCode = answer.code();
+        remark = String.valueOf(answer.remark());
     }
 
     public int responseCode() {
         return responseCode;
+    }
+
+    /// The reason in the broker's own words.
+    public String remark() {
+        return remark;
     }
 }

@@ -63,7 +63,7 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         throw new Failure(
                 ExitCode.UNREACHABLE,
                 "nobody answers (" + String.join("; ", troubles) + ")",
-                "is the cluster up, and can this machine reach it? name its name servers with --namesrv or NAMESRV_ADDR");
+                "is the cluster up, and can this machine reach it? name it with --cluster, --namesrv or NAMESRV_ADDR");
     }
 
     /// The answer of that node, if it is a success.
@@ -71,11 +71,17 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         if (answer.code() == ResponseCode.SUCCESS) return answer;
         throw new Refusal(
                 exitCodeFor(answer.code()),
-                answer.code(),
-                "request " + code + " was answered " + answer.code() + ": " + answer.remark(),
-                answer.code() == ResponseCode.NO_PERMISSION
-                        ? "name a user who may: TRIJET_CREDENTIALS=FILE with the lines 'accessKey: ...' and 'secretKey: ...'"
-                        : "asked " + address);
+                code,
+                answer,
+                hintFor(address, answer));
+    }
+
+    private static String hintFor(Address address, Frame answer) {
+        if (answer.code() != ResponseCode.NO_PERMISSION) return "asked " + address;
+        // RocketMQ's code and words for a user that does not exist.
+        return String.valueOf(answer.remark()).contains("is not exist")
+                ? "trijet user list shows the users"
+                : "name a user who may: TRIJET_CREDENTIALS=FILE with the lines 'accessKey: ...' and 'secretKey: ...'";
     }
 
     private static int exitCodeFor(int responseCode) {

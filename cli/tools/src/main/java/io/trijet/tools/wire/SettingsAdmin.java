@@ -6,12 +6,16 @@ import io.trijet.protocol.Fields;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.CatalogLimits;
 import io.trijet.protocol.body.ScopedSettings;
 import io.trijet.protocol.body.SettingsChange;
+import io.trijet.protocol.config.ConfigText;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.tools.exit.Failure;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -37,6 +41,13 @@ public record SettingsAdmin(List<Address> nodes) {
         var body = new ScopedSettings(0, wanted).encode();
         return ScopedSettings.fromJson(Json.read(tell(RequestCode.CHECK_SETTINGS, Fields.NONE, body)))
                 .scopes();
+    }
+
+    /// What the first of these nodes that answers lets operators create.
+    public CatalogLimits limits() throws Failure {
+        var body = tell(RequestCode.GET_BROKER_CONFIG, Fields.NONE, Response.NO_BODY);
+        return CatalogLimits.of(
+                ConfigText.of(body.toArray(ValueLayout.JAVA_BYTE)).values(new ArrayList<>()));
     }
 
     /// All of it or nothing.

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +95,10 @@ final class ClusterFilesTest {
                 "settings: { user:a: { retention: 1h } }             # 1:13: # write cluster or node:NAME",
                 "settings: { cluster: { retention: [1h] } }          # 1:35: # retention is a text",
                 "topics: { a: { retention: 90m } }                   # 1:27: # a number of hours or days",
+                "topics: { a: { <<: 4 } }                            # 1:20: # expected settings of topic a",
+                "topics: { '%DLQ%g': { queues: 2 } }                 # 1:23: # there are retention, retention-size",
+                "topics: { '%RETRY%g': {} }                          # 1:11: # one of the cluster's own",
+                "quotas: { user:a: { out-bytes: 50Mb/s } }           # 1:32: # Mb would be bits",
                 "topics: { a: { queues: 4 }                          # 2:1: # expected"
             })
     void an_error_has_its_place_and_says_what_to_write(String text, String place, String advice) {
@@ -166,5 +172,51 @@ final class ClusterFilesTest {
         assertThat(user(users, "b").secret()).isEmpty();
         assertThat(user(users, "b").secretTrouble()).contains("there is no");
         assertThat(user(users, "a").toString()).doesNotContain("in-a-file");
+    }
+
+    @Test
+    void merge_keys_add_what_a_mapping_lacks_and_extension_sections_hold_anchors() throws Exception {
+        var wanted = read("""
+                x-usual: &usual { queues: 4, retention: 7d }
+                x-fifo: &fifo { <<: *usual, type: FIFO, queues: 2 }
+                topics:
+                  a: { queues: 8, <<: *usual }
+                  b: { <<: [*fifo, *usual] }
+                  x-c: &self { <<: *self, ordered: yes }
+                """);
+        assertThat(wanted.topics())
+                .isEqualTo(Map.of(
+                        "a", Map.of("queues", "8", "retention", "168h"),
+                        "b", Map.of("queues", "2", "retention", "168h", "type", "FIFO"),
+                        "x-c", Map.of("ordered", "true")));
+    }
+
+    @Test
+    void any_number_of_topics_share_an_anchor() throws Exception {
+        var topics =
+                IntStream.range(0, 200).mapToObj(i -> "  t" + i + ": *usual\n").collect(Collectors.joining());
+        assertThat(read("x-usual: &usual { queues: 4 }\ntopics:\n" + topics).topics())
+                .hasSize(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "ISO-8859-1"})
+    void a_file_is_read_as_editors_save_it(String charset) throws Exception {
+        var file = Files.write(directory.resolve("a.yaml"), "# Müller\r\ntopics:\r\n  a: {}\r\n".getBytes(charset));
+        assertThat(read(file).topics()).containsOnlyKeys("a");
+    }
+
+    @Test
+    void a_value_that_is_not_utf_8_is_not_guessed() throws Exception {
+        var file = Files.writeString(
+                directory.resolve("a.yaml"), "users:\n  a: { secret: größe }", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> read(file)).hasMessageContaining("a.yaml:2:8: this line is not UTF-8");
+    }
+
+    @Test
+    void an_empty_file_is_an_error_alone_and_named_beside_others() throws Exception {
+        var empty = write("empty.yaml", "# nothing\n---\n");
+        assertThatThrownBy(() -> read(empty)).hasMessageStartingWith(empty + ": empty");
+        assertThat(read(empty, write("a.yaml", "topics: {}")).emptyFiles()).containsExactly(empty.toString());
     }
 }

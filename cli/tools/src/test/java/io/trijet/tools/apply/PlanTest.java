@@ -362,4 +362,17 @@ final class PlanTest {
                 .isEmpty();
         assertThatThrownBy(() -> file("groups: { g: { retry-delays: 13h } }")).hasMessageContaining("1s,10s,5m");
     }
+
+    @Test
+    void a_dead_letter_topic_gets_a_retention_is_exported_with_it_and_is_never_pruned() throws Exception {
+        assertThat(changes("topics: { '%DLQ%g': { retention: 30d } }", EMPTY, false))
+                .containsExactly("+ topic %DLQ%g: queues 1, retention 720h");
+
+        var topics = List.of(ReservedTime.with(topic("%DLQ%g", 1), "720h"), topic("%DLQ%other", 1));
+        var present = present(topics, topics);
+        var exported = ClusterFileWriter.describe(present);
+        assertThat(exported).containsEntry("topics", Map.of("%DLQ%g", Map.of("retention", "720h")));
+        assertThat(changes(ClusterFileWriter.yaml(exported), present, true)).isEmpty();
+        assertThat(changes("topics: {}", present, true)).isEmpty();
+    }
 }

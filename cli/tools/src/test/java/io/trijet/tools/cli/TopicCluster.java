@@ -87,6 +87,7 @@ final class TopicCluster implements AutoCloseable {
                 yield Response.ok(Fields.of("offset", Long.toString(first)));
             }
             case RequestCode.GET_ROUTEINFO_BY_TOPIC -> route();
+            case RequestCode.GET_BROKER_CONFIG -> Response.ok();
             default -> write(request, broker);
         };
     }

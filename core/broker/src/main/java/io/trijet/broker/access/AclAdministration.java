@@ -8,11 +8,11 @@ import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.access.Acl;
 import io.trijet.protocol.access.PolicyEntry;
 import io.trijet.protocol.access.RoleName;
+import io.trijet.protocol.access.UserRules;
 import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonValue;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.config.AccessSettings;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.AccessTable;
@@ -55,11 +55,11 @@ public final class AclAdministration implements Feature {
         if (RoleName.isRole(user) ? isNoRole(user, exchange) : isNoUser(user, exchange)) return;
         var after = table().acl(user).with(request.entries());
         int entries = after.custom().size() + after.defaults().size();
-        if (entries > AccessSettings.MAX_POLICY_ENTRIES)
+        if (entries > UserRules.MAX_POLICY_ENTRIES)
             exchange.refuse(
                     ResponseCode.INVALID_PARAMETER,
                     AclInfo.subjectOf(user) + " would have " + entries + " policy entries; at most "
-                            + AccessSettings.MAX_POLICY_ENTRIES + " are kept: use prefixes");
+                            + UserRules.MAX_POLICY_ENTRIES + " are kept: use prefixes");
         else change(after, exchange);
     }
 
@@ -76,10 +76,10 @@ public final class AclAdministration implements Feature {
             exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
             return true;
         }
-        boolean isFull = table().acl(user).isEmpty() && table().allRoles().size() >= AccessSettings.MAX_ROLES;
+        boolean isFull = table().acl(user).isEmpty() && table().allRoles().size() >= UserRules.MAX_ROLES;
         var fault = isFull
-                ? Optional.of("there are " + AccessSettings.MAX_ROLES + " roles already")
-                : UserAdministration.nameFault(RoleName.of(user));
+                ? Optional.of("there are " + UserRules.MAX_ROLES + " roles already")
+                : UserRules.nameFault(RoleName.of(user));
         fault.ifPresent(why -> exchange.refuse(ResponseCode.INVALID_PARAMETER, why));
         return fault.isPresent();
     }

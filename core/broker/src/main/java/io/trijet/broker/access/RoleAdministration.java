@@ -5,8 +5,8 @@ import io.trijet.broker.feature.Feature;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.UserRequest;
+import io.trijet.protocol.access.UserRules;
 import io.trijet.replication.FeatureLevel;
-import io.trijet.shard.config.AccessSettings;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.state.AccessTable;
@@ -54,8 +54,8 @@ public final class RoleAdministration implements Feature {
     }
 
     private static Optional<String> fault(List<String> roles, AccessTable table) {
-        if (roles.size() > AccessSettings.MAX_ROLES_OF_USER)
-            return Optional.of("a user has at most " + AccessSettings.MAX_ROLES_OF_USER + " roles");
+        if (roles.size() > UserRules.MAX_ROLES_OF_USER)
+            return Optional.of("a user has at most " + UserRules.MAX_ROLES_OF_USER + " roles");
         var known = table.allRoles();
         return roles.stream()
                 .filter(role -> !known.contains(role))

@@ -6,6 +6,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.UserRequest;
 import io.trijet.protocol.access.SecretUse;
+import io.trijet.protocol.access.UserRules;
 import io.trijet.protocol.body.UserAccount;
 import io.trijet.protocol.body.UserInfo;
 import io.trijet.protocol.json.Json;
@@ -29,9 +30,6 @@ import java.util.function.Supplier;
 /// Owned by the first shard's lane. Tools ask each broker of a cluster for the same change, and here all of them are
 /// one: a change that is made already succeeds.
 public final class UserAdministration implements Feature {
-    private static final int MAX_NAME_CHARS = 128;
-    private static final int MAX_SECRET_CHARS = 1024;
-
     private final AccessSettings settings;
     private final AccessControl control;
     private final FeatureLevel level;
@@ -89,7 +87,7 @@ public final class UserAdministration implements Feature {
 
     private Optional<String> fault(UserInfo wanted) {
         var name = wanted.name();
-        var nameFault = nameFault(name);
+        var nameFault = UserRules.nameFault(name);
         if (nameFault.isPresent()) return nameFault;
         if (wanted.password().isEmpty()) return Optional.of("password can not be blank");
         if (table().users().size() >= settings.maxUsers() && table().user(name) == null)
@@ -97,22 +95,8 @@ public final class UserAdministration implements Feature {
         return secretFault(wanted);
     }
 
-    /// Of a user or role.
-    static Optional<String> nameFault(String name) {
-        boolean isName = !name.isEmpty()
-                && name.length() <= MAX_NAME_CHARS
-                && name.chars().allMatch(c -> c > ' ' && c < 127 && c != ':' && c != ',');
-        return isName
-                ? Optional.empty()
-                : Optional.of("the name of a user or role has 1 to " + MAX_NAME_CHARS
-                        + " printable ASCII characters without blank, comma and colon");
-    }
-
     static Optional<String> secretFault(UserInfo wanted) {
-        boolean isTooLong = wanted.password()
-                .filter(text -> text.length() > MAX_SECRET_CHARS)
-                .isPresent();
-        return isTooLong ? Optional.of("a password has at most " + MAX_SECRET_CHARS + " characters") : Optional.empty();
+        return wanted.password().flatMap(UserRules::secretFault);
     }
 
     private void update(UserInfo wanted, Exchange exchange) {

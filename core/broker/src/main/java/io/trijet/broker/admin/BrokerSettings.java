@@ -6,10 +6,15 @@ import io.trijet.protocol.AdminRequest;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.body.CatalogLimits;
+import io.trijet.protocol.body.CatalogLimits.Gated;
 import io.trijet.protocol.name.Names;
+import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.FlushMode;
 import io.trijet.replication.ReplicationMode;
 import io.trijet.shard.ShardContext;
+import io.trijet.shard.config.AccessMode;
+import io.trijet.shard.config.Limit;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
@@ -19,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Answers queries for the broker's configuration, under RocketMQ's names (26: `getBrokerConfig`,
 /// `exportConfigs`). Owned by the shard's lane.
@@ -26,8 +32,11 @@ public final class BrokerSettings implements Feature {
     private final ShardContext context;
     private final ClientAddresses addresses;
     private final ShardLeadership leadership;
+    private final FeatureLevel level;
 
-    public BrokerSettings(ShardContext context, ClientAddresses addresses, ShardLeadership leadership) {
+    public BrokerSettings(
+            ShardContext context, ClientAddresses addresses, ShardLeadership leadership, FeatureLevel level) {
+        this.level = level;
         this.context = context;
         this.addresses = addresses;
         this.leadership = leadership;
@@ -72,7 +81,6 @@ public final class BrokerSettings implements Feature {
                         .collect(Collectors.joining(" ")));
         table.put("mode", config.mode());
         table.put("msgTraceTopicName", Names.TRACE_TOPIC);
-        table.put("node", config.self());
         table.put("slaveReadEnable", true);
         table.put("timerMaxDelaySec", settings.delays().maxDelay().toSeconds());
         table.put("traceTopicEnable", true);
@@ -81,7 +89,32 @@ public final class BrokerSettings implements Feature {
                 settings.transactions().checkInterval().toMillis());
         table.put("transactionCheckMax", settings.transactions().maxChecks());
         table.put("transactionTimeOut", settings.transactions().timeout().toMillis());
+        table.putAll(limits().toBrokerConfig());
         return table;
+    }
+
+    /// For `trijet apply`, which checks a whole file before it changes anything.
+    private CatalogLimits limits() {
+        var settings = context.config().settings();
+        var counts = Map.of(
+                CatalogLimits.MAX_TOPICS, settings.limits().count(Limit.MAX_TOPICS),
+                CatalogLimits.MAX_QUEUES, settings.limits().count(Limit.MAX_QUEUES_PER_TOPIC),
+                CatalogLimits.MAX_GROUPS, settings.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS),
+                CatalogLimits.MAX_USERS, settings.access().maxUsers());
+        var unavailable = Stream.of(Gated.values())
+                .filter(feature -> level.current() < levelOf(feature))
+                .collect(Collectors.toSet());
+        return new CatalogLimits(
+                context.config().self().name(), counts, settings.access().mode() != AccessMode.DISABLED, unavailable);
+    }
+
+    private static int levelOf(Gated feature) {
+        return switch (feature) {
+            case USERS -> FeatureLevel.TIMERS;
+            case ROLES -> FeatureLevel.ROLES;
+            case TOPIC_RETENTION -> FeatureLevel.RETENTION;
+            case PRIORITIES, RETRY_DELAYS -> FeatureLevel.SESSIONS;
+        };
     }
 
     private static String masterRole(ReplicationMode mode) {

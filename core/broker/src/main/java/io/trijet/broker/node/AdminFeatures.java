@@ -42,7 +42,11 @@ final class AdminFeatures {
                         node.clients().memberships(),
                         services.writing().messages()),
                 new ReplicaStatus(context, services.replication(), services.leadership(), addresses),
-                new BrokerSettings(context, addresses, services.leadership()),
+                new BrokerSettings(
+                        context,
+                        addresses,
+                        services.leadership(),
+                        node.cluster().level()),
                 new FixedSettings(),
                 new StatisticsHandler(statistics, context.config().cluster(), storage.arrivals()),
                 new DayTrafficHandler(statistics, context.lane()),

@@ -110,7 +110,10 @@ final class SettingRules {
         var names =
                 config.members().stream().map(member -> member.node().name()).toList();
         after.forEach((scope, settings) -> {
-            if (scope.kind() == Kind.NODE && !settings.isEmpty() && !names.contains(scope.name()))
+            // A node that has left may lose the settings that it had.
+            var before = table.of(scope).entrySet();
+            boolean isRemoval = !before.isEmpty() && before.containsAll(settings.entrySet());
+            if (scope.kind() == Kind.NODE && !isRemoval && !names.contains(scope.name()))
                 throw new IllegalArgumentException(
                         "there is no node " + scope.name() + ", only " + String.join(", ", names));
         });

@@ -99,7 +99,8 @@ public record ConfigText(List<Line> lines) {
         return values;
     }
 
-    private static String text(byte[] bytes) {
+    /// A text file as editors save it. Bytes that are no character become `REPLACEMENT`.
+    public static String text(byte[] bytes) {
         var text = new String(bytes, charset(bytes));
         return text.indexOf(BYTE_ORDER_MARK) == 0 ? text.substring(1) : text;
     }

@@ -10,15 +10,6 @@ import java.util.Optional;
 /// changes something other than messages and offsets.
 public record AccessSettings(
         AccessMode mode, UserSecrets secrets, Optional<Credentials> firstUser, boolean isAudited, int maxUsers) {
-    /// Longest list of policy entries of one user or role.
-    public static final int MAX_POLICY_ENTRIES = 1000;
-
-    /// Of the cluster.
-    public static final int MAX_ROLES = 1000;
-
-    /// Of one user.
-    public static final int MAX_ROLES_OF_USER = 32;
-
     public AccessSettings {
         if (maxUsers < 1 || maxUsers > 100_000)
             throw new IllegalArgumentException("max-users must be 1 to 100000, was " + maxUsers);

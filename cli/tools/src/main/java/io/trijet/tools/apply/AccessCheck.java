@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.apply;
+
+import io.trijet.protocol.access.Acl;
+import io.trijet.protocol.access.RoleName;
+import io.trijet.protocol.access.UserRules;
+import io.trijet.protocol.body.CatalogLimits;
+import io.trijet.protocol.body.CatalogLimits.Gated;
+import io.trijet.protocol.body.UserAccount;
+import io.trijet.protocol.body.UserInfo;
+import io.trijet.tools.apply.WantedState.Section;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The part of `PlanCheck` for users, roles and policies. Pure.
+record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogLimits limits) {
+    void check(Faults faults) {
+        var access = plan.access();
+        int userCount = present.users().size();
+        int maxUsers = limits.counts().getOrDefault(CatalogLimits.MAX_USERS, Integer.MAX_VALUE);
+        for (var user : access.creations()) {
+            var place = placeOf(user.name());
+            UserRules.nameFault(user.name()).ifPresent(why -> faults.add(place, why));
+            PlanCheck.require(Gated.USERS, limits, place, faults);
+            if (++userCount > maxUsers) faults.add(place, "there would be more than " + maxUsers + " users: max-users");
+        }
+        changedUsers()
+                .forEach(user -> user.password()
+                        .flatMap(UserRules::secretFault)
+                        .ifPresent(why -> faults.add(placeOf(user.name()), why)));
+        access.roles().forEach((user, roles) -> {
+            var place = wanted.places().of(Section.USERS, user, UserReader.ROLES);
+            PlanCheck.require(Gated.ROLES, limits, place, faults);
+            if (roles.size() > UserRules.MAX_ROLES_OF_USER)
+                faults.add(place, "a user has at most " + UserRules.MAX_ROLES_OF_USER + " roles");
+        });
+        checkPolicies(faults);
+        checkLastSuperUser(faults);
+        checkFirstSuperUser(faults);
+    }
+
+    private Stream<UserInfo> changedUsers() {
+        return Stream.concat(plan.access().creations().stream(), plan.access().updates().stream());
+    }
+
+    /// Of a user, or of a role as `RoleName` writes it.
+    private Place placeOf(String subject) {
+        return wanted.users().containsKey(subject)
+                ? wanted.places().of(Section.USERS, subject)
+                : wanted.places().of(Section.ROLES, RoleName.of(subject));
+    }
+
+    /// What is pruned makes no room: it is removed last.
+    private void checkPolicies(Faults faults) {
+        var roles = present.roles();
+        for (var put : plan.access().policies().puts()) {
+            var place = placeOf(put.user());
+            var after = present.acls()
+                    .getOrDefault(put.user(), Acl.none(put.user()))
+                    .with(put);
+            if (after.custom().size() + after.defaults().size() > UserRules.MAX_POLICY_ENTRIES)
+                faults.add(place, "at most " + UserRules.MAX_POLICY_ENTRIES + " policies are kept: use prefixes");
+            if (!RoleName.isRole(put.user())) continue;
+            var role = RoleName.of(put.user());
+            PlanCheck.require(Gated.ROLES, limits, place, faults);
+            UserRules.nameFault(role).ifPresent(why -> faults.add(place, why));
+            if (roles.add(role) && roles.size() > UserRules.MAX_ROLES)
+                faults.add(place, "there would be more than " + UserRules.MAX_ROLES + " roles");
+        }
+    }
+
+    /// A cluster that checks users keeps an enabled super user, and none disables its last one.
+    private void checkLastSuperUser(Faults faults) {
+        var enabled = present.users().values().stream()
+                .map(UserAccount::info)
+                .filter(user -> user.isSuper().orElse(false) && user.isEnabled().orElse(true))
+                .map(UserInfo::name)
+                .toList();
+        var after = new TreeMap<String, UserInfo>();
+        present.users().forEach((name, account) -> after.put(name, account.info()));
+        changedUsers().forEach(user -> after.merge(user.name(), user, AccessCheck::updated));
+        plan.access().deletions().forEach(after::remove);
+        var supers = after.values().stream()
+                .filter(user -> user.isSuper().orElse(false))
+                .toList();
+        if (enabled.isEmpty()
+                || supers.stream().anyMatch(user -> user.isEnabled().orElse(true))) return;
+        boolean isDisabled = supers.stream().anyMatch(user -> enabled.contains(user.name()));
+        if (!isDisabled && !limits.authenticates()) return;
+        var why = "no enabled super user would be left of " + String.join(", ", enabled) + ": keep one";
+        var named = enabled.stream().filter(wanted.users()::containsKey).findFirst();
+        faults.add(named.map(this::placeOf).orElseGet(() -> wanted.places().of(Section.USERS)), why);
+    }
+
+    private static UserInfo updated(UserInfo before, UserInfo change) {
+        return new UserInfo(
+                before.name(),
+                Optional.empty(),
+                change.isSuper().or(before::isSuper),
+                change.isEnabled().or(before::isEnabled));
+    }
+
+    /// From its first super user on, a cluster lets only super users change users, policies and settings.
+    private void checkFirstSuperUser(Faults faults) {
+        var access = plan.access();
+        var supers = changedUsers()
+                .filter(user -> user.isSuper().orElse(false))
+                .map(UserInfo::name)
+                .toList();
+        boolean hasOne = present.users().values().stream()
+                .anyMatch(user -> user.info().isSuper().orElse(false));
+        if (hasOne || supers.isEmpty() || supers.contains(access.self())) return;
+        long guardedSteps = access.creations().stream()
+                        .filter(user -> user.isSuper().orElse(false))
+                        .count()
+                + access.updates().size()
+                + access.roles().size()
+                + access.deletions().size()
+                + access.policies().changes().size()
+                + plan.settings().part(true).size()
+                + plan.settings().removals().size();
+        if (guardedSteps > 1)
+            faults.add(
+                    placeOf(supers.getFirst()),
+                    supers.getFirst() + " would be the first super user, and then only super users may make the other"
+                            + " changes: run this command as that user (TRIJET_CREDENTIALS)");
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.apply;
+
+import io.trijet.protocol.body.CatalogLimits;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.body.UserInfo;
+import io.trijet.protocol.name.Names;
+import io.trijet.protocol.name.SettingScope;
+import io.trijet.protocol.name.SettingScope.Kind;
+import io.trijet.tools.apply.WantedState.Section;
+import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.Refusal;
+import io.trijet.tools.wire.SettingsAdmin;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What decides whether a cluster accepts a plan, besides what the plan changes: its limits and the names that it has.
+///
+/// `topics` are those that count against `max-topics`, and `systemTopics` the others. Names are read only if the files
+/// need them; `users` is also empty if this user may not list them.
+public record ClusterFacts(
+        CatalogLimits limits,
+        Set<String> topics,
+        Set<String> systemTopics,
+        Set<String> groups,
+        Optional<Set<String>> users) {
+    /// Only reads, and needs no permission.
+    public static ClusterFacts read(Admins admins, WantedState wanted) throws Failure {
+        var users = wanted.sections().contains(Section.QUOTAS) ? users(admins) : Optional.<Set<String>>empty();
+        boolean needsTopics = !wanted.topics().isEmpty()
+                || !wanted.groups().isEmpty()
+                || wanted.settings().keySet().stream()
+                        .flatMap(scope -> SettingScope.parse(scope).stream())
+                        .anyMatch(scope -> scope.kind() == Kind.TOPIC);
+        // Users and settings can be changed while some broker name has no leader.
+        if (!needsTopics) return new ClusterFacts(admins.settings().limits(), Set.of(), Set.of(), Set.of(), users);
+        var cluster = admins.cluster();
+        // The leader of the first broker name creates topics, groups and users, by its own limits.
+        var limits = new SettingsAdmin(List.copyOf(cluster.leaders().values())).limits();
+        var system = cluster.systemTopics();
+        var topics = cluster.topics().stream()
+                .map(TopicConfig::name)
+                .filter(topic -> !system.contains(topic))
+                .collect(Collectors.toSet());
+        boolean needsGroups =
+                !wanted.groups().isEmpty() || wanted.topics().keySet().stream().anyMatch(Names::isDeadLetterTopic);
+        var groups = needsGroups
+                ? cluster.groups().stream().map(GroupConfig::name).collect(Collectors.toSet())
+                : Set.<String>of();
+        return new ClusterFacts(limits, topics, system, groups, users);
+    }
+
+    private static Optional<Set<String>> users(Admins admins) throws Failure {
+        try {
+            return Optional.of(
+                    admins.users().users().stream().map(UserInfo::name).collect(Collectors.toSet()));
+        } catch (Refusal _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.apply;
+
+import io.trijet.tools.apply.WantedState.Section;
+import io.trijet.tools.apply.YamlValue.Member;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Where the files have each name of a section, and each of its values: for faults that only the cluster shows.
+///
+/// Filled while the files are read, by one thread.
+final class Places {
+    private record Name(Section section, String name) {}
+
+    private final Map<Name, Member> members = new HashMap<>();
+
+    private final Map<Section, Place> sections = new EnumMap<>(Section.class);
+
+    void addSection(Section section, Place place) {
+        sections.putIfAbsent(section, place);
+    }
+
+    /// The first place of a section that the files have.
+    Place of(Section section) {
+        return Objects.requireNonNull(sections.get(section));
+    }
+
+    /// Returns the earlier place of this name, if it has one.
+    Optional<Place> add(Section section, Member member) {
+        return Optional.ofNullable(members.putIfAbsent(new Name(section, member.key()), member))
+                .map(Member::place);
+    }
+
+    /// Of a name that the files have.
+    Place of(Section section, String name) {
+        return member(section, name).place();
+    }
+
+    /// Of the value of that key; of the name if the file leaves the key out.
+    Place of(Section section, String name, String key) {
+        return member(section, name).value().members("", new Faults()).stream()
+                .filter(member -> member.key().equals(key))
+                .map(member -> member.value().place())
+                .findFirst()
+                .orElseGet(() -> of(section, name));
+    }
+
+    private Member member(Section section, String name) {
+        return Objects.requireNonNull(members.get(new Name(section, name)), name);
+    }
+}

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.apply;
+
+import io.trijet.protocol.Attributes;
+import io.trijet.protocol.body.CatalogLimits;
+import io.trijet.protocol.body.CatalogLimits.Gated;
+import io.trijet.protocol.body.GroupConfig;
+import io.trijet.protocol.body.NamedConfig;
+import io.trijet.protocol.body.TopicConfig;
+import io.trijet.protocol.name.Names;
+import io.trijet.protocol.name.SettingScope;
+import io.trijet.protocol.name.SettingScope.Kind;
+import io.trijet.protocol.text.NearestName;
+import io.trijet.tools.apply.WantedState.Section;
+import io.trijet.tools.exit.Failure;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Finds what a cluster would reject in a plan, before anything is changed, and where the files say it. Pure.
+///
+/// Limits count as they are once the plan's own settings are made. One that the cluster does not report is not checked.
+public record PlanCheck(WantedState wanted, PresentState present, Plan plan, ClusterFacts facts) {
+    /// Throws with all that would be rejected.
+    public void requireAccepted() throws Failure {
+        var faults = new Faults();
+        plan.topics().puts().values().forEach(topics -> topics.forEach(topic -> check(topic, faults)));
+        plan.groups().puts().values().forEach(groups -> groups.forEach(group -> check(group, faults)));
+        checkCounts(faults);
+        new AccessCheck(wanted, present, plan, facts.limits()).check(faults);
+        faults.check();
+    }
+
+    private void check(TopicConfig topic, Faults faults) {
+        var name = topic.name();
+        Function<String, Place> at = key -> wanted.places().of(Section.TOPICS, name, key);
+        if (facts.systemTopics().contains(name))
+            faults.add(wanted.places().of(Section.TOPICS, name), "topic " + name + " is one of the cluster's own");
+        int most = limit(CatalogLimits.MAX_QUEUES);
+        var tooMany = "a topic has at most " + most + " queues: " + CatalogLimits.MAX_QUEUES;
+        if (topic.writeQueues() > most) faults.add(at.apply("queues"), tooMany);
+        else if (topic.readQueues() > most) faults.add(at.apply("read-queues"), tooMany);
+        var hours = new TreeMap<>(topic.attributes());
+        hours.keySet().retainAll(Set.of(Attributes.RESERVE_TIME));
+        if (Attributes.OF_TOPIC.fault(name, Collections.emptySortedMap(), hours).isPresent())
+            faults.add(at.apply("retention"), "retention is at most 99 years");
+        if (!ReservedTime.of(topic).isEmpty())
+            require(Gated.TOPIC_RETENTION, facts.limits(), at.apply("retention"), faults);
+        if (!ReservedSize.of(topic).isEmpty())
+            require(Gated.TOPIC_RETENTION, facts.limits(), at.apply("retention-size"), faults);
+        if (topic.hasPriorities()) require(Gated.PRIORITIES, facts.limits(), at.apply("type"), faults);
+    }
+
+    private void check(GroupConfig group, Faults faults) {
+        if (group.retryPolicy().isPresent())
+            require(
+                    Gated.RETRY_DELAYS,
+                    facts.limits(),
+                    wanted.places().of(Section.GROUPS, group.name(), "retry-delays"),
+                    faults);
+    }
+
+    static void require(Gated feature, CatalogLimits limits, Place place, Faults faults) {
+        if (limits.unavailable().contains(feature))
+            faults.add(place, "this needs the upgrade to be finished: run 'trijet upgrade --finish'");
+    }
+
+    /// What is pruned makes no room: it is deleted last. Each group has a retry topic.
+    private void checkCounts(Faults faults) {
+        var groups = new HashSet<>(facts.groups());
+        var topics = new HashSet<>(facts.topics());
+        for (var group : names(plan.groups())) {
+            var place = wanted.places().of(Section.GROUPS, group);
+            groups.add(group);
+            topics.add(Names.retryTopic(group));
+            if (exceeds(groups, CatalogLimits.MAX_GROUPS, place, faults)
+                    || exceeds(topics, CatalogLimits.MAX_TOPICS, place, faults)) return;
+        }
+        for (var topic : names(plan.topics())) {
+            topics.add(topic);
+            if (exceeds(topics, CatalogLimits.MAX_TOPICS, wanted.places().of(Section.TOPICS, topic), faults)) return;
+        }
+    }
+
+    private static <C extends NamedConfig<C>> SortedSet<String> names(ConfigPlan<C> configs) {
+        return configs.puts().values().stream()
+                .flatMap(List::stream)
+                .map(NamedConfig::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private boolean exceeds(Set<String> names, String key, Place place, Faults faults) {
+        if (names.size() <= limit(key)) return false;
+        faults.add(place, "with this there would be " + names.size() + ", and " + key + " is " + limit(key));
+        return true;
+    }
+
+    /// The value of a node counts more than that of the cluster.
+    private int limit(String key) {
+        var node = SettingScope.ofNode(facts.limits().node()).toString();
+        return value(wanted.settings(), node, key)
+                .or(() -> value(present.settings(), node, key))
+                .or(() -> value(wanted.settings(), SettingScope.CLUSTER.toString(), key))
+                .orElseGet(() -> facts.limits().counts().getOrDefault(key, Integer.MAX_VALUE));
+    }
+
+    /// The cluster has checked that it is a number.
+    private static Optional<Integer> value(Map<String, SortedMap<String, String>> settings, String scope, String key) {
+        return Optional.ofNullable(settings.get(scope))
+                .map(values -> values.get(key))
+                .map(Integer::valueOf);
+    }
+
+    /// What the cluster accepts although it is probably a slip: an empty file, and names that refer to nothing.
+    public List<String> notes() {
+        var notes = new ArrayList<String>();
+        for (var file : wanted.emptyFiles()) notes.add(file + ": note: the file has no section");
+        for (var text : wanted.settings().keySet()) {
+            var scope = SettingScope.parse(text).orElseThrow();
+            if (scope.name().equals(SettingScope.ALL) || !ScopeReader.hasQuotas(scope)) continue;
+            var place = wanted.places().of(Section.QUOTAS, text);
+            if (scope.kind() == Kind.USER && facts.users().isPresent())
+                missing(
+                                "user",
+                                scope.name(),
+                                facts.users().get(),
+                                wanted.users().keySet())
+                        .ifPresent(note -> notes.add(place + note));
+            if (scope.kind() == Kind.TOPIC)
+                missing("topic", scope.name(), facts.topics(), wanted.topics().keySet())
+                        .ifPresent(note -> notes.add(place + note));
+        }
+        for (var topic : wanted.topics().keySet())
+            Names.groupOf(topic)
+                    .flatMap(group -> missing(
+                            "group", group, facts.groups(), wanted.groups().keySet()))
+                    .ifPresent(note -> notes.add(wanted.places().of(Section.TOPICS, topic) + note));
+        return notes;
+    }
+
+    private static Optional<String> missing(String what, String name, Set<String> inCluster, Set<String> inFiles) {
+        if (inCluster.contains(name) || inFiles.contains(name)) return Optional.empty();
+        var known = new TreeSet<>(inCluster);
+        known.addAll(inFiles);
+        return Optional.of(": note: there is no " + what + " " + name
+                + NearestName.of(name, known)
+                        .map(near -> "; did you mean '" + near + "'?")
+                        .orElse(""));
+    }
+}

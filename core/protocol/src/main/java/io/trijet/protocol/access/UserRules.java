@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.protocol.access;
+
+import java.util.Optional;
+
+/// Rules for users and roles that hold in every cluster. Nodes enforce them, and `trijet apply` checks files by them.
+public final class UserRules {
+    /// Longest list of policy entries of one user or role.
+    public static final int MAX_POLICY_ENTRIES = 1000;
+
+    /// Of the cluster.
+    public static final int MAX_ROLES = 1000;
+
+    /// Of one user.
+    public static final int MAX_ROLES_OF_USER = 32;
+
+    private static final int MAX_NAME_CHARS = 128;
+    private static final int MAX_SECRET_CHARS = 1024;
+
+    private UserRules() {}
+
+    /// What is wrong with the name of a user or role; empty if nothing is.
+    public static Optional<String> nameFault(String name) {
+        boolean isName = !name.isEmpty()
+                && name.length() <= MAX_NAME_CHARS
+                && name.chars().allMatch(c -> c > ' ' && c < 127 && c != ':' && c != ',');
+        return isName
+                ? Optional.empty()
+                : Optional.of("the name of a user or role has 1 to " + MAX_NAME_CHARS
+                        + " printable ASCII characters without blank, comma and colon");
+    }
+
+    public static Optional<String> secretFault(String secret) {
+        return secret.length() > MAX_SECRET_CHARS
+                ? Optional.of("a password has at most " + MAX_SECRET_CHARS + " characters")
+                : Optional.empty();
+    }
+}
