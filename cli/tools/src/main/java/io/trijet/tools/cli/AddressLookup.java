@@ -87,6 +87,17 @@ final class AddressLookup {
         return found;
     }
 
+    /// The URLs that the live nodes of this node's cluster advertise. None if it does not tell this user.
+    static List<String> advertisedBeside(String url, NodeStatus node) {
+        return AdvertisedNode.first(clientAddresses(url, node)).stream()
+                .filter(own -> own.clusterId().equals(node.clusterId()))
+                .flatMap(own -> own.members().stream())
+                .flatMap(member -> AdvertisedNode.at(member).stream())
+                .filter(other -> other.clusterId().equals(node.clusterId()))
+                .map(AdvertisedNode::url)
+                .toList();
+    }
+
     /// The name servers of these nodes; never empty.
     static List<Address> nameServersOf(Nodes nodes) throws Failure {
         var urls = interruptibly(() -> nodes.all(nodes.lab())).stream()

@@ -33,6 +33,9 @@ record ClusterStatus(
         FailureTolerance tolerance,
         ZoneTolerance zones,
         List<String> unasked) {
+    /// The role of a node in a broker name that other nodes keep.
+    private static final String NO_REPLICA = "none";
+
     /// One node. `process` is what the lab says of its process, or whether it answered; `http` is a URL.
     record Node(String node, String process, String http) {}
 
@@ -171,6 +174,7 @@ record ClusterStatus(
                 && !groups.isEmpty()
                 && groups.stream()
                         .allMatch(group -> !group.leader().isEmpty()
+                                && !group.replicas().isEmpty()
                                 && group.replicas().stream().allMatch(Replica::inSync));
     }
 
@@ -193,7 +197,8 @@ record ClusterStatus(
                     .flatMap(answer -> answer.group(name).stream())
                     .findFirst();
             // A follower knows how far it is itself, not how far the others are.
-            if (own.isPresent() || !isUnasked) replicas.add(replica(row, own));
+            boolean isKnown = own.isPresent() || !isUnasked;
+            if (isKnown && !row.role().equals(NO_REPLICA)) replicas.add(replica(row, own));
         }
         return new Group(
                 name,
@@ -240,12 +245,15 @@ record ClusterStatus(
         var text = new StringBuilder();
         if (!groups.isEmpty()) text.append(matrix()).append('\n');
         for (var group : groups) {
-            text.append(sentence(group)).append('\n').append(table(group)).append('\n');
+            if (group.replicas().isEmpty()) text.append(group.group() + ": no node with a replica was asked\n");
+            else text.append(sentence(group)).append('\n').append(table(group));
+            text.append('\n');
         }
         text.append(nodeTable());
-        if (!unasked.isEmpty())
-            text.append(
-                    "not asked: " + String.join(", ", unasked) + "; name all nodes with --node-urls or --namesrv\n");
+        var alive = unasked.stream().filter(node -> !isDown(node)).toList();
+        if (!alive.isEmpty())
+            text.append("not asked: " + String.join(", ", alive)
+                    + "; name all nodes with --cluster URL,URL, or a user with TRIJET_CREDENTIALS\n");
         // A node that is a zone of its own may fail without loss, but not without a refused send.
         boolean isOverruled = tolerance.mayFail() > 0 && !zones.stopsSends().isEmpty();
         if (!tolerance.toText().isEmpty() && !isOverruled)
@@ -260,11 +268,28 @@ record ClusterStatus(
         return text.toString();
     }
 
+    /// As the nodes that answer see it.
+    private boolean isDown(String node) {
+        return groups.stream()
+                .flatMap(group -> group.replicas().stream())
+                .anyMatch(replica ->
+                        replica.node().equals(node) && replica.state().equals("DOWN"));
+    }
+
+    /// All members by name, also those without a known HTTP address.
+    private List<Node> members() {
+        var others = unasked.stream().map(node -> new Node(node, isDown(node) ? "down" : "not asked", "-"));
+        return Stream.concat(nodes.stream(), others)
+                .sorted(Comparator.comparingInt((Node node) -> node.node().length())
+                        .thenComparing(Node::node))
+                .toList();
+    }
+
     private TextTable nodeTable() {
         boolean hasZones = !zones.ofNodes().isEmpty();
         var table =
                 hasZones ? new TextTable("NODE", "PROCESS", "HTTP", "ZONE") : new TextTable("NODE", "PROCESS", "HTTP");
-        for (var node : nodes) {
+        for (var node : members()) {
             if (hasZones)
                 table.row(
                         node.node(),
@@ -279,23 +304,29 @@ record ClusterStatus(
     /// Groups down, nodes across.
     private TextTable matrix() {
         var header = new ArrayList<String>(List.of("BROKER NAME", "LEADER"));
-        for (var node : nodes) header.add(node.node());
+        var members = members();
+        for (var node : members) header.add(node.node());
         var table = new TextTable(header.toArray(String[]::new));
         for (var group : groups) {
             var row = new ArrayList<Object>();
             row.add(group.group());
             row.add(group.leader().isEmpty() ? "-" : group.leader());
-            for (var node : nodes) row.add(cell(group, node.node()));
+            for (var node : members) row.add(isUnknown(group, node.node()) ? "?" : cell(group, node.node()));
             table.row(row.toArray());
         }
         return table;
+    }
+
+    /// Only the leader knows all replicas.
+    private boolean isUnknown(Group group, String node) {
+        return unasked.contains(node) && unasked.contains(group.leader());
     }
 
     private static String cell(Group group, String node) {
         for (var replica : group.replicas()) {
             if (!replica.node().equals(node)) continue;
             if (!replica.answers()) return "no answer";
-            if (replica.role().equals("none")) return "-";
+            if (replica.role().equals(NO_REPLICA)) return "-";
             var lag = replica.lagBytes() == 0 ? "" : ", " + replica.lagBytes() + " B behind";
             return replica.role() + ", term " + replica.term() + lag;
         }

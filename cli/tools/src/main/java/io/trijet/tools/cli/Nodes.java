@@ -11,9 +11,11 @@ import io.trijet.tools.exit.Failure;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /// The nodes of a cluster, found through the lab or, where there is none, by asking their HTTP ports.
@@ -37,8 +39,36 @@ record Nodes(Connections connections) {
         }
     }
 
-    /// Those the lab knows, or those that answer.
+    /// Those that the lab knows, or all that can be found from the ones that answer.
     List<ClusterStatus.Node> all(Optional<LabCluster> lab) throws Failure, InterruptedException {
+        var nodes = named(lab);
+        if (lab.isEmpty()) addOtherPorts(nodes);
+        return nodes;
+    }
+
+    /// Members on the same machine, or with another HTTP port, are found by asking them at their client ports.
+    private static void addOtherPorts(List<ClusterStatus.Node> nodes) throws InterruptedException {
+        var answering =
+                nodes.stream().filter(node -> !node.process().equals(SILENT)).toList();
+        var known = answering.stream().map(ClusterStatus.Node::node).collect(Collectors.toCollection(HashSet::new));
+        var url = answering.getFirst().http();
+        boolean isAnyMissing = replication(url).stream()
+                .flatMap(account -> account.groups().stream())
+                .flatMap(group -> group.replicas().stream())
+                .anyMatch(replica -> replica.state().equals("ALIVE") && !known.contains(replica.node()));
+        var first = isAnyMissing ? status(url) : Optional.<NodeStatus>empty();
+        if (first.isEmpty()) return;
+        for (var http : AddressLookup.advertisedBeside(url, first.get())) {
+            var found = status(http)
+                    .filter(node -> node.clusterId().equals(first.get().clusterId()));
+            if (found.isEmpty() || !known.add(found.get().node())) continue;
+            nodes.removeIf(silent -> silent.node().equals(found.get().node()));
+            nodes.add(new ClusterStatus.Node(found.get().node(), "answers", http));
+        }
+    }
+
+    /// Those that the lab knows, or those that the options name and their members on other machines.
+    List<ClusterStatus.Node> named(Optional<LabCluster> lab) throws Failure, InterruptedException {
         var nodes = new ArrayList<ClusterStatus.Node>();
         if (lab.isPresent()) {
             for (var node : lab.get().nodes())
@@ -74,16 +104,16 @@ record Nodes(Connections connections) {
             return new Failure(
                     ExitCode.UNREACHABLE,
                     "nobody answers: " + asked,
-                    "start a cluster (in a checkout: ./trijet up), or name another with -c, --url or --node-urls");
+                    "start a cluster (in a checkout: ./trijet up), or name another with --cluster");
         if (file.isPresent())
             return new Failure(
                     ExitCode.UNREACHABLE,
                     "nobody answers: " + asked + ", as " + file.get().path() + " says",
-                    "is the cluster running? Name another with -c, --url or --node-urls");
+                    "is the cluster running? Name another with --cluster");
         return new Failure(
                 ExitCode.UNREACHABLE,
                 "neither a lab at " + connections.lab.url() + " nor " + asked + " answers",
-                "start a cluster (in a checkout: ./trijet up), or name it with -c, --url or --node-urls");
+                "start a cluster (in a checkout: ./trijet up), or name it with --cluster");
     }
 
     private static boolean isNode(String url) throws InterruptedException {
@@ -126,7 +156,7 @@ record Nodes(Connections connections) {
                         + String.join(
                                 ", ",
                                 known.stream().map(ClusterStatus.Node::node).toList()),
-                "trijet status lists them; name others with --node-urls");
+                "trijet status lists them; name others with --cluster URL,URL");
     }
 
     /// The first node that answers and passes on to a leader what only that can do: one whose `level` is not the

@@ -156,4 +156,29 @@ final class ClusterStatusTest {
                         .toText())
                 .contains("n0, n1 must not fail now");
     }
+
+    @Test
+    void a_node_without_a_replica_is_not_listed_as_one_and_vouches_for_nothing() {
+        var account = """
+                {"groups":[{"group":"broker-d","mode":"raft","term":7,"role":"none","leader":"n0","replicas":[
+                 {"node":"n0","role":"leader","inSync":true,"state":"ALIVE"},
+                 {"node":"n4","role":"none","inSync":true,"state":"ALIVE"}]}]}
+                """;
+        var status = ClusterStatus.of("", List.of(answer("n4", account)));
+        assertThat(status.groups().getFirst().replicas()).isEmpty();
+        assertThat(status.healthy()).isFalse();
+        assertThat(status.toText())
+                .contains("broker-d: no node with a replica was asked")
+                .containsPattern("broker-d +n0 +\\? +-")
+                .doesNotContain("would stop", "safe up to 0");
+    }
+
+    @Test
+    void a_member_that_is_down_is_shown_although_its_address_is_not_known() {
+        var account = account("leader", 7, "\"n0\"", 100, false).replace("SUSPECT", "DOWN");
+        assertThat(ClusterStatus.of("", List.of(answer("n0", account))).toText())
+                .containsPattern("BROKER NAME +LEADER +n0 +n1")
+                .containsPattern("n1 +down +-")
+                .doesNotContain("not asked");
+    }
 }
