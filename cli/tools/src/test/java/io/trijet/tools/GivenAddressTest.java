@@ -35,7 +35,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /// ones in `ARGUMENTS`.
 final class GivenAddressTest {
     private static final CommandLine ALL = CommandLineProgram.parserOf(new Main());
-    private static final List<String> ADDRESS_OPTIONS = List.of("--namesrv", "--url", "--node-urls");
+    private static final List<String> ADDRESS_OPTIONS = List.of("--namesrv", "--url", "--node-urls", "--cluster");
     /// `mirror` has only the required `--from` and `--to`; `user recover` writes to a data directory and connects
     /// nowhere.
     private static final Set<String> WITHOUT_CLUSTER = Set.of("mirror", "user recover");

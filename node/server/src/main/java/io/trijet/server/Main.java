@@ -2,6 +2,7 @@
 package io.trijet.server;
 
 import io.trijet.api.ApiTls;
+import io.trijet.api.InternalFailure;
 import io.trijet.config.ConfigCommand;
 import io.trijet.config.ConfigException;
 import io.trijet.entrance.grpc.GrpcTls;
@@ -12,8 +13,10 @@ import io.trijet.offline.directory.RestoreCommand;
 import io.trijet.offline.doctor.BundleCommand;
 import io.trijet.offline.doctor.DoctorCommand;
 import io.trijet.offline.log.LogCommand;
+import io.trijet.protocol.text.BooleanWords;
 import io.trijet.runtime.Exit;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -26,8 +29,8 @@ import picocli.CommandLine.Command;
 /// The program of a node: `server`, `format`, `log`, `backup`, `restore`, `doctor`, `bundle`,
 /// `cert` and `config`.
 ///
-/// Ends with the exit codes of `Exit`. Refusals are printed on standard error; unexpected failures are logged
-/// with their stack trace.
+/// Ends with the exit codes of `Exit`. Refusals are printed on standard error; unexpected failures of a node are
+/// logged with their stack trace, those of other commands printed in a line.
 @Command(
         name = "trijet",
         description = "A node of Trijet, and the tools for its data directory.",
@@ -60,12 +63,23 @@ public final class Main {
             var tls = ApiTls.of(System.getenv());
             if (tls.isPresent()) tls.get().use();
         } catch (IOException e) {
-            return exitFor(e);
+            return refuse(e);
         }
         return new CommandLine(new Main())
+                .setExecutionStrategy(Main::execute)
                 .setParameterExceptionHandler((e, _) -> showUsage(e))
-                .setExecutionExceptionHandler((e, _, _) -> exitFor(e))
+                .registerConverter(boolean.class, BooleanWords::parse)
+                .setExecutionExceptionHandler((e, line, _) -> exitFor(e, line))
                 .execute(arguments);
+    }
+
+    /// With `--help` the library ignores a sub-command that does not exist.
+    private static int execute(CommandLine.ParseResult parsed) {
+        var last = parsed.asCommandLineList().getLast();
+        var unmatched = last.getUnmatchedArguments();
+        if (!unmatched.isEmpty() && !last.getSubcommands().isEmpty())
+            throw new CommandLine.ParameterException(last, "Unknown command: '" + unmatched.getFirst() + "'");
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     /// The library would suggest what is spelled most alike, even a command or an option that destroys data.
@@ -76,13 +90,19 @@ public final class Main {
         return CommandLine.ExitCode.USAGE;
     }
 
-    private static int exitFor(Exception e) {
-        if (e instanceof ConfigException || e instanceof IOException) {
-            reason(e).lines().forEach(line -> System.err.println("trijet: " + line));
-            return Exit.CONFIGURATION;
-        }
-        LOG.error("failed exit={}", Exit.INTERNAL, e);
+    private static int exitFor(Exception e, CommandLine line) {
+        if (e instanceof ConfigException || e instanceof IOException) return refuse(e);
+        Object command = line.getCommand();
+        if (command instanceof ServerCommand) LOG.error("failed exit={}", Exit.INTERNAL, e);
+        else if (e instanceof UncheckedIOException unchecked && unchecked.getCause() instanceof IOException cause)
+            return refuse(cause);
+        else InternalFailure.print(e, System.getenv(), line.getErr());
         return Exit.INTERNAL;
+    }
+
+    private static int refuse(Exception e) {
+        reason(e).lines().forEach(line -> System.err.println("trijet: " + line));
+        return Exit.CONFIGURATION;
     }
 
     /// What the JDK says about a file is often its name, and no more.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.offline.backup;
 
+import io.trijet.api.ClusterAddress;
 import io.trijet.api.OwnAddresses;
 import io.trijet.api.answer.LabAnswers.LabCluster;
 import io.trijet.api.answer.NodeStatus;
@@ -27,6 +28,18 @@ final class BackupAddresses {
     BackupAddresses(NodeHttp.Access access, List<String> localNodes) {
         this.access = access;
         this.localNodes = localNodes;
+    }
+
+    /// The nodes that `--cluster` names.
+    List<String> of(ClusterAddress address) throws ConfigException {
+        return switch (address) {
+            case ClusterAddress.Urls(var urls) ->
+                urls.size() == 1 ? nodesOfLab(urls.getFirst()).orElse(urls) : urls;
+            case ClusterAddress.ConfigFile(var path) -> find(Optional.of(path));
+            case ClusterAddress.NameServers(var addresses) ->
+                throw new ConfigException("a backup reads the nodes' HTTP, and " + addresses
+                        + " names name servers: give --cluster http://HOST:8071, or a configuration file");
+        };
     }
 
     /// `file` is the configuration that `-c` names.

@@ -1,23 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.offline.backup;
 
+import io.trijet.api.ClusterAddress;
 import io.trijet.broker.backup.BackupRejectedException;
 import io.trijet.broker.backup.BackupRun;
 import io.trijet.broker.backup.FailoverSource;
 import io.trijet.config.ConfigException;
 import io.trijet.offline.nodes.NodeHttp;
+import io.trijet.protocol.text.Units;
 import io.trijet.runtime.FileDisk;
 import io.trijet.runtime.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `trijet backup`: copies a running cluster to a directory.
 @Command(
@@ -40,8 +47,17 @@ public final class BackupCommand implements Callable<Integer> {
     private static final List<String> OWN_NODES =
             List.of("http://127.0.0.1:8071", "http://127.0.0.1:8072", "http://127.0.0.1:8073");
 
+    @Spec
+    private CommandSpec command = CommandSpec.create();
+
     @Parameters(paramLabel = "DIR", description = "Where the backup is, or will be.")
     private Path directory = Path.of("");
+
+    @Option(
+            names = "--cluster",
+            paramLabel = "ADDRESS",
+            description = "The cluster: URLs of its nodes, or a node's configuration file.")
+    private Optional<String> cluster = Optional.empty();
 
     @Option(
             names = "--url",
@@ -68,10 +84,10 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Option(
             names = "--patience",
-            paramLabel = "SECONDS",
-            defaultValue = "60",
+            paramLabel = "TIME",
+            defaultValue = "60s",
             description = "How long to wait for a node that can go on (default: ${DEFAULT-VALUE}).")
-    private int patienceSeconds = 60;
+    private String wait = "60s";
 
     @Option(
             names = "--without-leader",
@@ -82,10 +98,12 @@ public final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws ConfigException {
         var access = new NodeHttp.Access(tokenFiles, System.getenv());
-        var named = urls.isEmpty() ? new BackupAddresses(access, OWN_NODES).find(file) : urls;
-        var nodes = named.stream().map(url -> new NodeHttp(url, ANSWER, access)).toList();
-        var patience = new FailoverSource.Patience(
-                Duration.ofSeconds(patienceSeconds), new SystemClock(), BackupCommand::pause, BackupCommand::tell);
+        var longestWait = option("--patience", wait, time -> Units.duration(time, ChronoUnit.SECONDS));
+        var nodes = urls(new BackupAddresses(access, OWN_NODES)).stream()
+                .map(url -> new NodeHttp(url, ANSWER, access))
+                .toList();
+        var patience =
+                new FailoverSource.Patience(longestWait, new SystemClock(), BackupCommand::pause, BackupCommand::tell);
         var source = new FailoverSource(nodes.stream().map(HttpNode::new).toList(), patience, !isLeaderless);
         try (var thread = LogThreads.start()) {
             // No directory is created for a cluster that does not answer.
@@ -105,6 +123,25 @@ public final class BackupCommand implements Callable<Integer> {
             return TRY_AGAIN;
         } finally {
             nodes.forEach(NodeHttp::close);
+        }
+    }
+
+    private List<String> urls(BackupAddresses addresses) throws ConfigException {
+        for (var url : urls)
+            if (!url.matches("https?://.+"))
+                throw new ParameterException(command.commandLine(), "--url '" + url + "' is no URL: write http://HOST:8071");
+        if (cluster.isEmpty()) return urls.isEmpty() ? addresses.find(file) : urls;
+        if (!urls.isEmpty() || file.isPresent())
+            throw new ParameterException(command.commandLine(), "give either --cluster, or --url or -c");
+        return addresses.of(option("--cluster", cluster.get(), ClusterAddress::parse));
+    }
+
+    private <T> T option(String name, String text, Function<String, T> parser) {
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(
+                    command.commandLine(), name + ": " + e.getMessage() + ", was '" + text + "'", e);
         }
     }
 

@@ -19,9 +19,10 @@ import picocli.CommandLine.Spec;
         name = "create",
         mixinStandardHelpOptions = true,
         description = {
-            "Issues a certificate for a node, with the hosts and addresses that clients reach it at, or for a client.",
-            "The first call also makes the issuer: its key stays in the directory, which belongs on no server; its",
-            "certificate, ca.pem, is what clients trust, and nodes that check clients (tls-trust).",
+            "Issues a certificate for a node or a client.",
+            "A node's has the hosts and addresses at which clients reach it. The first call also creates the"
+                    + " issuer: its key stays in the directory, which belongs on no server. Its certificate, ca.pem, is"
+                    + " what clients trust, and nodes that check clients (tls-trust).",
             "Companies with an issuer of their own take their certificates from there."
         })
 final class CertCreateCommand implements Callable<Integer> {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.trijet.api.ClusterAddress;
 import io.trijet.config.ConfigException;
 import io.trijet.offline.nodes.NodeHttp;
 import java.io.IOException;
@@ -59,5 +60,14 @@ final class BackupAddressesTest {
         assertThat(found("NAMESRV_ADDR", "localhost:7076", url)).containsExactly(url);
         assertThatThrownBy(() -> found("NAMESRV_ADDR", "127.0.0.1:7077", url))
                 .hasMessageContaining("name the nodes to back up with --url");
+    }
+
+    @Test
+    void the_cluster_option_overrides_the_environment_or_is_rejected() throws Exception {
+        var addresses = new BackupAddresses(
+                new NodeHttp.Access(List.of(), Map.of("TRIJET_URL", "http://127.0.0.1:1")), List.of());
+        assertThat(addresses.of(ClusterAddress.parse(url))).containsExactly(url);
+        assertThatThrownBy(() -> addresses.of(ClusterAddress.parse("127.0.0.1:7076")))
+                .hasMessageContaining("give --cluster http://");
     }
 }

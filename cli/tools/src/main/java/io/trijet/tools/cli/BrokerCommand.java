@@ -36,9 +36,9 @@ public final class BrokerCommand {
 
     @Command(
             description = {
-                "Gives the running cluster another broker name (mode raft). Once all nodes have opened it, consumers learn",
-                "of it, and a minute later producers. Topics get queues there, but for those whose",
-                "message type is FIFO: their messages would change queues."
+                "Adds a broker name to the running cluster (mode raft).",
+                "Once all nodes have opened it, consumers learn of it, and a minute later producers. Topics get"
+                        + " queues there, except FIFO topics: their messages would change queues."
             })
     int add(
             @Mixin NodesContext context,
@@ -75,8 +75,10 @@ public final class BrokerCommand {
 
     @Command(
             description = {
-                "Sends producers to the other broker names. Consumers read what is there, and retention deletes it: for the",
-                "first one, which every node has, in a large cluster. The keys that FIFO topics have there move to other queues."
+                "Sends producers to the other broker names.",
+                "Consumers read what is there, and retention deletes it. This is meant for the first broker name,"
+                        + " which every node has, in a large cluster. The keys that FIFO topics have there move to other"
+                        + " queues."
             })
     int close(
             @Mixin NodesContext context, @Mixin Confirmation confirmation, @Parameters(paramLabel = "NAME") String name)
@@ -129,8 +131,8 @@ public final class BrokerCommand {
     private static HttpApi leader(NodesContext context) throws Failure, InterruptedException {
         return context.nodes()
                 .toLeader(account -> 2)
-                .orElseThrow(() ->
-                        new Failure(ExitCode.UNREACHABLE, "no node answers", "name one with --url or --node-urls"));
+                .orElseThrow(
+                        () -> new Failure(ExitCode.UNREACHABLE, "no node answers", "name the cluster with --cluster"));
     }
 
     private static String table(BrokerNames names) {

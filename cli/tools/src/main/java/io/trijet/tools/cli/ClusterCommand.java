@@ -27,9 +27,10 @@ public final class ClusterCommand {
 
     @Command(
             description = {
-                "Restarts all nodes of a raft cluster, one after the other: hands over what a node leads, waits until",
-                "clients have turned to the others (35 s at most: they poll their routes every 30 s), lets it leave,",
-                "starts it and waits until it has caught up. Progress on standard error. Needs the lab."
+                "Restarts all nodes of a raft cluster, one by one. Needs the lab.",
+                "For each node it transfers leadership, waits until clients have turned to the others (35 s at"
+                        + " most: they poll their routes every 30 s), stops it, starts it and waits until it has caught up."
+                        + " Progress goes to the standard error."
             })
     int restart(
             @Mixin NodesContext context,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import io.trijet.api.InternalFailure;
+import io.trijet.protocol.text.BooleanWords;
 import io.trijet.protocol.text.PlainLine;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -32,10 +34,22 @@ public final class CommandLineProgram {
     public static CommandLine parserOf(Object commands) {
         return new CommandLine(commands)
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(Boolean.class, text -> UnitOptions.converted(text, BooleanWords::parse))
+                .registerConverter(boolean.class, text -> UnitOptions.converted(text, BooleanWords::parse))
                 // A body, a key or a tag may begin with an @: it is no file with further arguments.
                 .setExpandAtFiles(false)
+                .setExecutionStrategy(CommandLineProgram::execute)
                 .setParameterExceptionHandler((e, _) -> showUsage(e))
                 .setExecutionExceptionHandler((e, line, result) -> explain(e, line));
+    }
+
+    /// With `--help` the library ignores a sub-command that does not exist.
+    private static int execute(CommandLine.ParseResult parsed) {
+        var last = parsed.asCommandLineList().getLast();
+        var unmatched = last.getUnmatchedArguments();
+        if (!unmatched.isEmpty() && !last.getSubcommands().isEmpty())
+            throw new CommandLine.ParameterException(last, "Unknown command: '" + unmatched.getFirst() + "'");
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     /// The library would suggest what is spelled most alike, which is `topic delete` for `topic describe`.
@@ -49,7 +63,7 @@ public final class CommandLineProgram {
     private static int explain(Exception e, CommandLine line) {
         if (e instanceof Failure failure) return say(line, failure);
         if (e instanceof InterruptedException) return say(line, new Failure(ExitCode.TRY_AGAIN, "interrupted", "", e));
-        e.printStackTrace(line.getErr());
+        InternalFailure.print(e, System.getenv(), line.getErr());
         return ExitCode.INTERNAL;
     }
 

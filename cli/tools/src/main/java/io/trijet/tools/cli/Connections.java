@@ -30,11 +30,7 @@ public final class Connections extends ClusterOptions {
     @Mixin
     final LabAddress lab;
 
-    @Option(
-            names = "--node-urls",
-            paramLabel = "URL",
-            split = ",",
-            description = "the nodes' HTTP (default: as -c says, or http://127.0.0.1:8071 to 8073)")
+    @Option(names = "--node-urls", paramLabel = "URL", split = ",", description = "the same as --cluster URL,URL")
     List<String> nodeUrls = List.of();
 
     private final Optional<String> nameServersVariable;
@@ -48,14 +44,26 @@ public final class Connections extends ClusterOptions {
 
     Connections(Map<String, String> environment, Path usualFile) {
         super(usualFile);
-        lab = new LabAddress(environment);
+        lab = new LabAddress(environment, this::onlyClusterUrl);
         nameServersVariable =
                 Optional.ofNullable(environment.get(NAME_SERVERS_VARIABLE)).filter(text -> !text.isBlank());
     }
 
+    /// One URL of `--cluster` is taken like `--url`: it may be a lab's.
+    private Optional<String> onlyClusterUrl() {
+        return clusterUrls().size() == 1 ? Optional.of(clusterUrls().getFirst()) : Optional.empty();
+    }
+
+    private List<String> namedNodes() {
+        return clusterUrls().size() > 1 ? clusterUrls() : nodeUrls;
+    }
+
     /// Any address on the command line overrides the environment.
     private boolean hasAddressOption() {
-        return hasFileOption() || nameServersOption().isPresent() || lab.isOption() || !nodeUrls.isEmpty();
+        return hasFileOption()
+                || nameServersOption().isPresent()
+                || lab.isOption()
+                || !namedNodes().isEmpty();
     }
 
     private boolean isUrlGiven() {
@@ -63,7 +71,7 @@ public final class Connections extends ClusterOptions {
     }
 
     private List<String> givenUrls() {
-        return nodeUrls.isEmpty() && isUrlGiven() ? List.of(lab.url()) : nodeUrls;
+        return namedNodes().isEmpty() && isUrlGiven() ? List.of(lab.url()) : namedNodes();
     }
 
     private Optional<String> givenNameServers() throws Failure {
@@ -93,7 +101,7 @@ public final class Connections extends ClusterOptions {
 
     /// Whether a lab at `--url`, or at its default, may be asked for the nodes.
     boolean mayHaveLab() throws Failure {
-        if (!nodeUrls.isEmpty()) return false;
+        if (!namedNodes().isEmpty()) return false;
         if (isUrlGiven()) return true;
         return file().isEmpty() && (givenNameServers().isEmpty() || isRunByLab());
     }
@@ -106,7 +114,7 @@ public final class Connections extends ClusterOptions {
     }
 
     private List<List<String>> findNodes() throws Failure {
-        if (!nodeUrls.isEmpty()) return List.of(nodeUrls);
+        if (!namedNodes().isEmpty()) return List.of(namedNodes());
         var given = givenNameServers();
         // The default lab's nodes outlive it.
         boolean isDefaultLab = lab.isDefault() && given.isEmpty() && file().isEmpty();
@@ -164,6 +172,7 @@ public final class Connections extends ClusterOptions {
     /// Fails if two addresses are known to belong to different clusters: one of them would be ignored.
     private void requireOneCluster() throws Failure {
         if (isChecked) return;
+        requireEachKindOnce(lab.isUrlOption() || !nodeUrls.isEmpty());
         isChecked = true;
         var given = givenNameServers();
         if (given.isPresent() && !givenUrls().isEmpty()) requireSame(given.get(), givenUrls());
@@ -178,7 +187,7 @@ public final class Connections extends ClusterOptions {
         if (AddressLookup.overlap(parseNameServers(variable), own.nameServers())) return;
         if (!requireSame(variable, givenUrls().isEmpty() ? List.of(own.http()) : givenUrls()))
             System.err.println("trijet: " + NAME_SERVERS_VARIABLE + " is not used, because "
-                    + file.get().path() + " takes precedence; --namesrv overrides both");
+                    + file.get().path() + " takes precedence; --cluster overrides both");
     }
 
     /// False if it is not known.
@@ -188,7 +197,7 @@ public final class Connections extends ClusterOptions {
         throw new Failure(
                 ExitCode.USAGE,
                 "the name servers " + nameServers + " and " + String.join(", ", urls) + " belong to different clusters",
-                "name one cluster with --namesrv, --url or -c");
+                "name one cluster with --cluster");
     }
 
     /// Asks the brokers that these name servers name.

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /// Address of the lab, and the token that it may want from its callers.
@@ -30,16 +31,20 @@ public final class LabAddress {
 
     private final Optional<String> variable;
 
+    private final Supplier<Optional<String>> otherOption;
+
     public LabAddress() {
-        this(System.getenv());
+        this(System.getenv(), Optional::empty);
     }
 
-    LabAddress(Map<String, String> environment) {
+    /// `otherOption` is a URL that `--cluster` gives instead of `--url`.
+    LabAddress(Map<String, String> environment, Supplier<Optional<String>> otherOption) {
+        this.otherOption = otherOption;
         variable = Optional.ofNullable(environment.get("TRIJET_URL")).filter(text -> !text.isBlank());
     }
 
     public String url() {
-        return named.or(() -> variable).orElse(DEFAULT);
+        return named.or(otherOption).or(() -> variable).orElse(DEFAULT);
     }
 
     /// The same, if it has a scheme and a host.
@@ -49,10 +54,14 @@ public final class LabAddress {
 
     /// Whether the option or the environment says where it is.
     boolean isNamed() {
-        return named.isPresent() || variable.isPresent();
+        return isOption() || variable.isPresent();
     }
 
     boolean isOption() {
+        return named.or(otherOption).isPresent();
+    }
+
+    boolean isUrlOption() {
         return named.isPresent();
     }
 

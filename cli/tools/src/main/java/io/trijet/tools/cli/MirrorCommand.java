@@ -70,8 +70,9 @@ public final class MirrorCommand implements Callable<Integer> {
 
     @Option(
             names = "--bytes-per-second",
-            paramLabel = "N",
-            description = "copy no faster (default: as fast as it goes)")
+            paramLabel = "SIZE",
+            converter = UnitOptions.ByteRate.class,
+            description = "the highest rate, as 10MB (default: as fast as it goes)")
     private long bytesPerSecond;
 
     @Option(

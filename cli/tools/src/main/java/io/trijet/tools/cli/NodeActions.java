@@ -21,9 +21,9 @@ import picocli.CommandLine.Parameters;
         description = "What can be asked of single nodes.")
 public final class NodeActions {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final int MAX_LINGER = 120;
+    private static final Duration MAX_LINGER = Duration.ofSeconds(120);
     private static final String LINGER = "how long it waits at most until clients, which poll their routes every 30 s,"
-            + " have turned to others (0 to 120; default: 35)";
+            + " have turned to others (up to 120s; default: 35s)";
 
     private static final String NEW = "for example mq4@10.0.0.4:10912 mq5@10.0.0.5:10912";
     private static final String COPIES = "how many nodes keep each broker name: 3, 5, 7 or all; of 3 one may fail, of 5"
@@ -41,27 +41,33 @@ public final class NodeActions {
 
     @Command(
             description = {
-                "Makes NODE ready to be stopped: it hands over what it leads and waits until clients have turned to"
-                        + " the",
-                "others (mode raft), finishes what it was asked, and takes nothing new until it is started again."
+                "Prepares a node to be stopped.",
+                "It transfers its leadership and waits until clients have turned to the other nodes (mode raft),"
+                        + " finishes its requests, and takes no new ones until it is started again."
             })
     int drain(
             @Mixin NodesContext context,
-            @Option(names = "--linger", paramLabel = "SECONDS", defaultValue = "35", description = LINGER) int linger,
+            @Option(
+                            names = "--linger",
+                            paramLabel = "TIME",
+                            defaultValue = "35s",
+                            converter = UnitOptions.TimeOrSeconds.class,
+                            description = LINGER)
+                    Duration linger,
             @Parameters(paramLabel = "NODE", arity = "0..1", description = OWN) Optional<String> named)
             throws Failure, InterruptedException {
         requireLinger(linger);
         var nodes = context.nodes();
-        var node = named.isPresent() ? named.get() : OwnNode.among(nodes.all(nodes.lab()));
+        var node = named.isPresent() ? named.get() : OwnNode.among(nodes.named(nodes.lab()));
         var led = nodes.status().groups().stream()
                 .filter(group -> group.leader().equals(node))
                 .map(ClusterStatus.Group::group)
                 .toList();
-        context.output.tell(
-                "draining " + node + ": it transfers its leads to nodes that can take them, and clients have " + linger
-                        + " s to turn to the others ...");
         try (var api = nodes.api(node)) {
-            api.post("/v1/drain", Map.of("lingerMillis", linger * 1_000), PATIENCE.plusSeconds(linger));
+        context.output.tell(
+                "draining " + node + ": it transfers its leads to nodes that can take them, and clients have "
+                        + linger.toSeconds() + " s to turn to the others ...");
+            api.post("/v1/drain", Map.of("lingerMillis", linger.toMillis()), PATIENCE.plus(linger));
         }
         var moved = nodes.status().groups().stream()
                 .filter(group -> led.contains(group.group()))
@@ -76,9 +82,10 @@ public final class NodeActions {
 
     @Command(
             description = {
-                "Takes these nodes into the running cluster (mode raft), each named with the address at which the others",
-                "reach it. Start them first: then a disk that is too small is refused. They take their share of the",
-                "messages, and the cluster gets broker names for them to lead."
+                "Adds nodes to the running cluster (mode raft).",
+                "Name each with the address at which the others reach it. Start them first, so that a disk that"
+                        + " is too small is rejected. They take their share of the messages, and the cluster gets broker"
+                        + " names for them to lead."
             })
     int add(
             @Mixin VoterWish wish,
@@ -91,8 +98,8 @@ public final class NodeActions {
 
     @Command(
             description = {
-                "Takes these nodes out of the cluster (mode raft): they vote no more, no message waits for them, and they lead",
-                "nothing. Then they can be stopped for good."
+                "Removes nodes from the cluster (mode raft).",
+                "They no longer vote or lead, and no message waits for them. Then they can be stopped for good."
             })
     int remove(
             @Mixin VoterWish wish,
@@ -117,8 +124,9 @@ public final class NodeActions {
 
     @Command(
             description = {
-                "Keeps each broker name on COPIES of the nodes (3, 5 or 7; mode raft) instead of all, so that more nodes",
-                "give more room. The first broker name, which also has the topics and users, stays on all. 'all' takes it back."
+                "Sets the replication factor: 3, 5, 7 or all (mode raft).",
+                "With fewer replicas than nodes, more nodes give more room. The first broker name, which also has"
+                        + " the topics and users, stays on all nodes."
             })
     int copies(@Mixin VoterWish wish, @Parameters(paramLabel = "COPIES", description = "3, 5, 7 or all") String copies)
             throws Failure, InterruptedException {
@@ -134,8 +142,9 @@ public final class NodeActions {
 
     @Command(
             description = {
-                "Says which machines fail together: copies of a broker name that is not on all nodes ('node copies') are kept",
-                "in different racks, as far as there are any."
+                "Says which nodes fail together.",
+                "The replicas of a broker name that is not on all nodes ('node copies') are kept in different"
+                        + " racks, as far as there are any."
             })
     int rack(
             @Mixin VoterWish wish,
@@ -148,11 +157,10 @@ public final class NodeActions {
     @Command(
             name = "confirm-clock",
             description = {
-                "Says that the wall clock of NODE is right. A node that has nobody to compare its clock with does not"
-                        + " know",
-                "whether time has passed or the clock was set ahead, and deletes messages so much later until then."
-                        + " Refused",
-                "if the clock differs from those of most other nodes."
+                "Confirms that the wall clock of a node is right.",
+                "A node that has no other to compare its clock with cannot know whether time has passed or the"
+                        + " clock was set ahead, and until then deletes messages so much later. Rejected if the clock"
+                        + " differs from those of most other nodes."
             })
     int confirmClock(
             @Mixin NodesContext context, @Parameters(paramLabel = "NODE", description = "for example n1") String node)
@@ -163,8 +171,11 @@ public final class NodeActions {
         return context.done(new Confirmed(node, true), "the clock of " + node + " counts as right");
     }
 
-    static void requireLinger(int seconds) throws Failure {
-        if (seconds < 0 || seconds > MAX_LINGER)
-            throw new Failure(ExitCode.USAGE, "--linger is " + seconds, "give seconds from 0 to " + MAX_LINGER);
+    static void requireLinger(Duration linger) throws Failure {
+        if (linger.compareTo(MAX_LINGER) > 0)
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "--linger is " + linger.toSeconds() + "s",
+                    "give a time from 0s to " + MAX_LINGER.toSeconds() + "s");
     }
 }

@@ -39,7 +39,7 @@ record NodeFile(Path path, Map<String, String> values) {
         return new Failure(
                 ExitCode.CONFIGURATION,
                 "the configuration " + path + " does not tell where the cluster is: " + why,
-                "name another with -c, or the cluster with --namesrv and --url",
+                "name another file, or the cluster's address, with --cluster",
                 e);
     }
 

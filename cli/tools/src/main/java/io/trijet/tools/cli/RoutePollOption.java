@@ -13,16 +13,17 @@ final class RoutePollOption {
 
     @Option(
             names = "--route-poll",
-            paramLabel = "SECONDS",
-            defaultValue = "30",
+            paramLabel = "TIME",
+            defaultValue = "30s",
+            converter = UnitOptions.TimeOrSeconds.class,
             description =
                     "how often clients ask for routes: the longest pollNameServerInterval of any (default: ${DEFAULT-VALUE})")
-    private int seconds;
+    private Duration interval = Duration.ofSeconds(30);
 
     /// After this time no client sends by an earlier route.
     Duration known() throws Failure {
-        if (seconds < 1)
-            throw new Failure(ExitCode.USAGE, "--route-poll is at least 1", "clients ask every 30 s by default");
-        return Duration.ofSeconds(seconds).plusSeconds(LAST_SENDS_SECONDS);
+        if (interval.toSeconds() < 1)
+            throw new Failure(ExitCode.USAGE, "--route-poll is at least 1s", "clients ask every 30 s by default");
+        return interval.plusSeconds(LAST_SENDS_SECONDS);
     }
 }

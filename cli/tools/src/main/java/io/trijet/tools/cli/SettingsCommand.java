@@ -37,9 +37,9 @@ public final class SettingsCommand {
 
     @Command(
             description = {
-                "Sets keys for all nodes, or for one, at once and until they are unset. The value of a node counts more"
-                        + " than",
-                "that of the cluster, and that more than the node's file. 'config show' tells which keys may change.",
+                "Sets keys for all nodes or for one, at once and until they are unset.",
+                "The value of a node counts more than that of the cluster, and that more than the node's file."
+                        + " 'config show' shows which keys may change.",
                 "A shorter retention says how many messages it deletes, and asks on a terminal."
             })
     int set(
@@ -84,9 +84,9 @@ public final class SettingsCommand {
 
     @Command(
             description = {
-                "The configuration of a node as it is now, and where each value comes from. FROM is default, file,"
-                        + " environment",
-                "or flag as when the node started, and cluster or node for what was set since."
+                "Shows a node's current configuration, and where each value comes from.",
+                "FROM is default, file, environment or flag as when the node started, and cluster or node for"
+                        + " what was set since."
             })
     int show(
             @Mixin NodesContext context,

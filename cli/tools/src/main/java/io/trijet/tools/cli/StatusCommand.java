@@ -25,9 +25,11 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--interval",
-            paramLabel = "MILLIS",
-            description = "pause between two looks (default: ${DEFAULT-VALUE})")
-    private long intervalMillis = 1_000;
+            paramLabel = "TIME",
+            defaultValue = "1s",
+            converter = UnitOptions.TimeOrMillis.class,
+            description = "pause between two updates, as 5s; a bare number is milliseconds (default: ${DEFAULT-VALUE})")
+    private Duration interval = Duration.ofSeconds(1);
 
     @Option(names = "--exit-when-healthy", description = "with --watch: end with 0 as soon as the cluster is healthy")
     private boolean exitWhenHealthy;
@@ -38,7 +40,7 @@ public final class StatusCommand implements Callable<Integer> {
         var status = nodes.status();
         show(status);
         while (watch && !(exitWhenHealthy && status.healthy())) {
-            Thread.sleep(Duration.ofMillis(Math.max(100, intervalMillis)));
+            Thread.sleep(Duration.ofMillis(Math.max(100, interval.toMillis())));
             status = nodes.status();
             show(status);
         }

@@ -88,8 +88,9 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Moves a topic whose messages are read in order: producers first, consumers once they have read all",
-                "there. Takes 35 s, and as long as consumers need. Can be repeated after an interruption."
+                "Moves a topic whose messages are read in order.",
+                "Producers move first, and consumers once they have read everything there. Takes 35 s, and as"
+                        + " long as consumers need. Can be repeated after an interruption."
             })
     int move(
             @Mixin OldClusterOptions context,

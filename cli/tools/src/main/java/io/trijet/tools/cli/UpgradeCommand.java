@@ -19,9 +19,10 @@ import picocli.CommandLine.Option;
         name = "upgrade",
         header = "Show the nodes' versions; finish an upgrade",
         description = {
-            "Shows which node has which version. Exit code 0: nothing is left to do, 1: the upgrade is not finished.",
-            "With --finish the cluster begins to use what only the new version knows. Until then it can go back to the",
-            "version before, node by node; afterwards nodes of that version are refused."
+            "Shows which node has which version. Exit code 0: nothing is left to do, 1: the upgrade is not"
+                    + " finished.",
+            "With --finish the cluster begins to use what only the new version knows. Until then it can go"
+                    + " back to the version before, node by node; afterwards nodes of that version are rejected."
         })
 public final class UpgradeCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(30);

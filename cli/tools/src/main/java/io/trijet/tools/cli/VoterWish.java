@@ -37,10 +37,12 @@ final class VoterWish {
 
     @Option(
             names = "--linger",
-            paramLabel = "SECONDS",
+            paramLabel = "TIME",
+            defaultValue = "35s",
+            converter = UnitOptions.TimeOrSeconds.class,
             description = "how long nodes that leave forward requests of clients with old routes (default:"
                     + " ${DEFAULT-VALUE})")
-    private int linger = 35;
+    private Duration linger = Duration.ofSeconds(35);
 
     /// `changed` is false after a dry run.
     record Outcome(boolean changed, List<String> voters) {}
@@ -87,8 +89,8 @@ final class VoterWish {
     private HttpApi leader() throws Failure, InterruptedException {
         return context.nodes()
                 .toLeader(account -> 2)
-                .orElseThrow(() ->
-                        new Failure(ExitCode.UNREACHABLE, "no node answers", "name one with --url or --node-urls"));
+                .orElseThrow(
+                        () -> new Failure(ExitCode.UNREACHABLE, "no node answers", "name the cluster with --cluster"));
     }
 
     /// The nodes `coming` belong to the cluster from now on and vote, those in `going` do no more. `copies` as in
@@ -143,8 +145,9 @@ final class VoterWish {
     /// A node that has left forwards nothing, and clients ask for routes every 30 s.
     private void dismiss(HttpApi api, Collection<String> going) throws Failure, InterruptedException {
         if (!silent(api, going).containsAll(going)) {
-            context.output.tell("waiting " + linger + " s, until clients have routes without " + text(going) + " ...");
-            Thread.sleep(Duration.ofSeconds(linger));
+            context.output.tell(
+                    "waiting " + linger.toSeconds() + " s, until clients have routes without " + text(going) + " ...");
+            Thread.sleep(linger);
         }
         api.post("/v1/voters", Map.of("left", going), PATIENCE);
     }

@@ -140,6 +140,32 @@ final class ConnectionsTest {
     }
 
     @Test
+    void one_option_takes_a_url_name_servers_or_a_file() throws Exception {
+        var file = Files.writeString(
+                directory.resolve("staging.conf"),
+                "namesrv-listen = " + staging.nameServer() + "\nhttp-listen = "
+                        + staging.url().substring("http://".length()));
+        var other = Map.of("TRIJET_URL", production.url());
+        for (var address : List.of(staging.url(), staging.nameServer(), file.toString()))
+            assertSelects(connections(other, "--cluster", address), staging);
+        assertThat(connections(other, "--cluster", staging.url() + "," + production.url())
+                        .nodes())
+                .containsExactly(List.of(staging.url(), production.url()));
+        assertThat(connections(other, "--cluster", "mq1:9876, mq2:9876;9877").nameServers())
+                .isEqualTo("mq1:9876;mq2:9876;9877");
+    }
+
+    @Test
+    void a_cluster_that_is_named_twice_or_by_a_word_is_rejected() throws Exception {
+        for (var twice : List.of(
+                connections(Map.of(), "--cluster", staging.url(), "--url", production.url()),
+                connections(Map.of(), "--cluster", staging.url(), "--node-urls", production.url()),
+                connections(Map.of(), "--cluster", staging.nameServer(), "--namesrv", production.nameServer())))
+            assertThatThrownBy(twice::nameServers).hasMessageStartingWith("both --cluster and");
+        assertThatThrownBy(() -> connections(Map.of(), "--cluster", "staging")).hasMessageContaining("expected a URL");
+    }
+
+    @Test
     void an_option_overrides_the_environment() throws Exception {
         assertSelects(connections(Map.of("TRIJET_URL", production.url()), "--namesrv", staging.nameServer()), staging);
         assertSelects(connections(Map.of("NAMESRV_ADDR", production.nameServer()), "--url", staging.url()), staging);

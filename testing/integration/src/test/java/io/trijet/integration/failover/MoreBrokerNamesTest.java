@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.trijet.api.answer.NodeAccount.GroupAccount;
 import io.trijet.harness.workload.SendingApplication;
+import io.trijet.integration.cluster.Programs;
 import io.trijet.integration.cluster.TestCluster;
 import io.trijet.integration.traffic.Sends;
 import io.trijet.tools.cli.Connections;
+import io.trijet.tools.cli.StatusCommand;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -78,10 +80,21 @@ final class MoreBrokerNamesTest {
                     assertThat(cluster.replications(node.name()))
                             .as(node.name())
                             .anyMatch(GroupAccount::leads);
+                requireWholeStatusAt(cluster, "n4");
                 traffic.stop();
                 assertThat(traffic.failedCount()).as(traffic.firstError()).isZero();
             }
         }
+    }
+
+    /// The node has no replica of some broker names, and shares its host with the others.
+    private static void requireWholeStatusAt(TestCluster cluster, String name) {
+        var file = cluster.node(name).configFile().toString();
+        TestCluster.await("the status of all nodes")
+                .untilAsserted(() -> assertThat(Programs.runHere(new StatusCommand(), "--cluster", file))
+                        .containsPattern("BROKER NAME +LEADER +n0 +n1 +n2 +n3 +n4")
+                        .contains("any one node may fail now")
+                        .doesNotContain("not asked", "would stop"));
     }
 
     /// Each node stores four of six new messages.

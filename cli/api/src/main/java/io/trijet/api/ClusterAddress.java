@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.api;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The value of the option `--cluster`: URLs, name servers, or a node's configuration file. Its form says which.
+public sealed interface ClusterAddress {
+    /// HTTP addresses of nodes, or that of a lab; at least one.
+    record Urls(List<String> urls) implements ClusterAddress {}
+
+    /// Name servers, separated by semicolons as RocketMQ's clients want them.
+    record NameServers(String addresses) implements ClusterAddress {}
+
+    /// The configuration file of one of the cluster's nodes.
+    record ConfigFile(Path path) implements ClusterAddress {}
+
+    /// Lists are separated by commas or semicolons. Throws `IllegalArgumentException` with the forms that there are.
+    static ClusterAddress parse(String text) {
+        var parts = Stream.of(text.split("[,;]", -1))
+                .map(String::strip)
+                .filter(part -> !part.isEmpty())
+                .toList();
+        if (!parts.isEmpty() && parts.stream().allMatch(part -> part.matches("https?://.+"))) return new Urls(parts);
+        // A port alone is on the host of the entry before it.
+        if (!parts.isEmpty()
+                && parts.getFirst().contains(":")
+                && parts.stream().allMatch(part -> part.matches("([^/]+:)?[0-9]{1,5}")))
+            return new NameServers(String.join(";", parts));
+        if (!text.isBlank() && Files.exists(Path.of(text))) return new ConfigFile(Path.of(text));
+        throw new IllegalArgumentException(
+                "expected a URL (http://mq1:8071), name servers (mq1:9876,mq2:9876) or a configuration file that exists");
+    }
+}

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.api;
+
+import io.trijet.protocol.text.PlainLine;
+import java.io.PrintWriter;
+import java.util.Map;
+
+/// How a command reports an exception that nothing expected: in one line, with the stack trace only on request.
+public final class InternalFailure {
+    private InternalFailure() {}
+
+    public static void print(Throwable thrown, Map<String, String> environment, PrintWriter err) {
+        err.println("trijet: internal error: " + PlainLine.of(thrown.toString()));
+        if (environment.getOrDefault("TRIJET_LOG_LEVEL", "").matches("(?i)debug|trace")) thrown.printStackTrace(err);
+        else err.println("  please report it; TRIJET_LOG_LEVEL=debug shows the stack trace");
+        err.flush();
+    }
+}
