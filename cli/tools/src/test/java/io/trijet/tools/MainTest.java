@@ -3,9 +3,13 @@ package io.trijet.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.trijet.protocol.RequestCode;
+import io.trijet.protocol.Response;
+import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.access.SuperUserFile;
 import io.trijet.tools.cli.CommandLineProgram;
 import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.wire.AnsweringBroker;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,11 +19,14 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Command;
 
 final class MainTest {
     private final StringWriter out = new StringWriter();
@@ -47,7 +54,15 @@ final class MainTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"topic describe x", "group reset g", "user delet u", "promote n1 --accept", "remove"})
+    @ValueSource(
+            strings = {
+                "topic delet x",
+                "group delet g",
+                "user delet u",
+                "promote n1 --accept",
+                "remove",
+                "node ad --help"
+            })
     void a_typing_error_gets_the_usage_and_no_guess(String line) {
         assertThat(run(line.split(" ", -1))).isEqualTo(ExitCode.USAGE);
         assertThat(err.toString()).contains("Usage: trijet").doesNotContain("Did you mean", "Possible solutions");
@@ -154,5 +169,87 @@ final class MainTest {
                 .isEqualTo(ExitCode.UNREACHABLE);
         assertThat(err.toString()).contains("--namesrv");
         assertThat(out.toString()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "consume t, --idle, 5, PT5S",
+        "consume t, --idle, 5s, PT5S",
+        "status, --interval, 500, PT0.5S",
+        "status, --interval, 2s, PT2S",
+        "node drain, --linger, 1m, PT1M",
+        "node remove n1, --linger, 3, PT3S",
+        "takeover move t, --route-poll, 1.5s, PT1.5S",
+        "user rotate u, --overlap, 1.5d, PT36H",
+        "mirror --from a:1 --to b:1, --bytes-per-second, 10MB/s, 10000000",
+        "mirror --from a:1 --to b:1, --bytes-per-second, 4096, 4096",
+        "status, --watch, no, false",
+        "status, --watch, yes, true"
+    })
+    void options_take_the_units_of_the_configuration_and_bare_numbers_as_before(
+            String command, String option, String text, String value) {
+        var parsed =
+                CommandLineProgram.parserOf(new Main()).parseArgs((command + " " + option + "=" + text).split(" ", -1));
+        Object read = parsed.asCommandLineList()
+                .getLast()
+                .getParseResult()
+                .matchedOption(option)
+                .getValue();
+        assertThat(read).hasToString(value);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        send t --delay 5                      | expected a duration such as
+        send t --message-group a --delay 5s   | give --message-group or --delay
+        send t -p KEYS=a                      | KEYS is a system property
+        send t -p region=                     | empty name or value
+        send t --stdin --body b               | give one of
+        send t --topic u                      | name one topic
+        send a.b --body b                     | only letters
+        consume t --group a.b                 | only letters
+        """)
+    void a_slip_is_explained_before_the_cluster_is_asked(String line, String advice) throws Exception {
+        assertThat(run((line + " --cluster 127.0.0.1:" + closedPort()).split(" ", -1)))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString()).contains(advice).doesNotContain("Exception");
+    }
+
+    @Command
+    private static final class Broken implements Runnable {
+        @Override
+        public void run() {
+            throw new IllegalStateException("surprise");
+        }
+    }
+
+    @Test
+    void an_unexpected_exception_is_a_sentence_and_no_stack_trace() {
+        assertThat(CommandLineProgram.parserOf(new Broken())
+                        .setErr(new PrintWriter(err, true))
+                        .execute())
+                .isEqualTo(ExitCode.INTERNAL);
+        assertThat(err.toString()).contains("internal error", "surprise").doesNotContain("\tat ");
+    }
+
+    @Test
+    void a_wrong_name_is_an_error() throws Exception {
+        try (var broker = new AnsweringBroker(request -> request.code() == RequestCode.GET_ROUTEINFO_BY_TOPIC
+                ? Response.refuse(ResponseCode.TOPIC_NOT_EXIST, "no route")
+                : Response.ok())) {
+            for (var command : List.of(
+                    "consume nosuch --idle 1",
+                    "send nosuch --message-group k --body b",
+                    "user delete nosuch",
+                    "acl remove nosuch")) {
+                assertThat(run((command + " --cluster " + broker.address()).split(" ", -1)))
+                        .as(command)
+                        .isEqualTo(ExitCode.NO);
+                assertThat(err.toString()).containsPattern("nosuch (does not exist|has no policy)");
+                err.getBuffer().setLength(0);
+            }
+            assertThat(run("user", "delete", "nosuch", "--if-exists", "--cluster", broker.address()))
+                    .isZero();
+        }
     }
 }

@@ -3,13 +3,13 @@ package io.trijet.simulation;
 
 import io.trijet.environment.NodeId;
 import io.trijet.protocol.Fields;
+import io.trijet.protocol.KeyPlacement;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.ResultCodec;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.json.Json;
-import io.trijet.shard.topic.KeyPlacement;
 import io.trijet.simulation.SimulatedClient.Ask;
 import io.trijet.simulation.SimulatedClient.Reply;
 import io.trijet.simulation.checker.FifoRoutes;

@@ -102,9 +102,15 @@ public final class AclCommand {
             @Mixin BrokerContext context,
             @Parameters(paramLabel = "USER") String user,
             @Parameters(arity = "0..1", paramLabel = "RESOURCE", description = "default: all")
-                    Optional<String> resource)
+                    Optional<String> resource,
+            @Option(names = "--if-exists", description = "a policy that does not exist is no error") boolean mayLack)
             throws Failure {
         var name = resource.orElse("");
+        if (!mayLack && KnownNames.lacksPolicy(context.users(), user, resource))
+            throw new Failure(
+                    ExitCode.NO,
+                    user + " has no policy" + resource.map(one -> " for " + one).orElse(""),
+                    "trijet acl list");
         context.users().removeAcl(user, name);
         return UserCommand.isNow(context, user, name.isEmpty() ? "without policies" : "without the policy for " + name);
     }

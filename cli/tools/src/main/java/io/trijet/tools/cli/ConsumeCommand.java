@@ -3,6 +3,8 @@ package io.trijet.tools.cli;
 
 import io.trijet.api.remoting.RemotingClient;
 import io.trijet.environment.Address;
+import io.trijet.protocol.Limits;
+import io.trijet.protocol.NameRules;
 import io.trijet.protocol.text.PlainLine;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
@@ -35,8 +37,11 @@ public final class ConsumeCommand implements Callable<Integer> {
     @Mixin
     private BrokerContext context = new BrokerContext();
 
-    @Option(names = "--topic", paramLabel = "TOPIC", required = true)
-    private String topic = "";
+    @Mixin
+    private TopicArgument topic = new TopicArgument();
+
+    @Option(names = "--wait-for-topic", description = "a topic that does not exist yet is no error")
+    private boolean waitsForTopic;
 
     @Option(names = "--group", paramLabel = "GROUP", description = "default: ${DEFAULT-VALUE}")
     private String group = "trijet-cli";
@@ -52,9 +57,10 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = "--idle",
-            paramLabel = "SECONDS",
-            description = "end when nothing came for so long (default: never)")
-    private int idleSeconds;
+            paramLabel = "TIME",
+            converter = UnitOptions.TimeOrSeconds.class,
+            description = "end when nothing came for so long, as 5s (default: never)")
+    private Duration idle = Duration.ZERO;
 
     @Option(
             names = "--from-last",
@@ -74,14 +80,22 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure {
+        var name = topic.name();
+        var fault = NameRules.groupFault(group, Limits.DEFAULT);
+        if (fault.isPresent()) throw new Failure(ExitCode.USAGE, fault.get(), "");
         var nameServers =
                 reachable(Connections.parseNameServers(context.cluster().nameServers()));
+        if (!waitsForTopic && KnownNames.lacksTopic(Connections.admin(nameServers), name))
+            throw new Failure(
+                    ExitCode.NO,
+                    "topic " + name + " does not exist",
+                    "trijet topic list shows the topics; --wait-for-topic waits until it is created");
         var consumer = new DefaultLitePullConsumer(group, OwnCredentials.hook());
         consumer.setNamesrvAddr(nameServers);
         consumer.setConsumeFromWhere(
                 fromLast ? ConsumeFromWhere.CONSUME_FROM_LAST_OFFSET : ConsumeFromWhere.CONSUME_FROM_FIRST_OFFSET);
         try {
-            consumer.subscribe(topic, tags);
+            subscribe(consumer, name);
             consumer.start();
             long seen = readAll(consumer).count();
             context.output.tell("read " + seen + " messages");
@@ -89,9 +103,17 @@ public final class ConsumeCommand implements Callable<Integer> {
             return count > 0 && seen < count ? ExitCode.NO : ExitCode.DONE;
         } catch (MQClientException | IllegalStateException e) {
             throw new Failure(
-                    ExitCode.UNREACHABLE, "the client does not start: " + e.getMessage(), "check --namesrv", e);
+                    ExitCode.UNREACHABLE, "the client does not start: " + e.getMessage(), "check --cluster", e);
         } finally {
             consumer.shutdown();
+        }
+    }
+
+    private void subscribe(DefaultLitePullConsumer consumer, String name) throws Failure {
+        try {
+            consumer.subscribe(name, tags);
+        } catch (MQClientException e) {
+            throw new Failure(ExitCode.USAGE, "--tags '" + tags + "' is no filter", "write 'A||B', or '*' for all", e);
         }
     }
 
@@ -117,7 +139,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         throw new Failure(
                 ExitCode.UNREACHABLE,
                 "no name server answers (" + reasons + ")",
-                "start a cluster (in a checkout: ./trijet up), or name it with --namesrv");
+                "start a cluster (in a checkout: ./trijet up), or name it with --cluster");
     }
 
     private ReadMessages readAll(DefaultLitePullConsumer consumer) {
@@ -135,7 +157,8 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
 
     private boolean isIdle(long lastNanos) {
-        return idleSeconds > 0 && System.nanoTime() - lastNanos > idleSeconds * 1_000_000_000L;
+        return idle.isPositive()
+                && Duration.ofNanos(System.nanoTime() - lastNanos).compareTo(idle) > 0;
     }
 
     private void show(List<MessageExt> messages) {

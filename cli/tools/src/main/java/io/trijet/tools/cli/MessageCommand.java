@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.cli;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.trijet.api.answer.MessagePage;
-import io.trijet.api.answer.MessagePage.FoundMessage;
+import io.trijet.api.answer.MessagePage.BodyText;
 import io.trijet.api.answer.MessagePage.ListedMessage;
 import io.trijet.protocol.text.PlainLine;
 import io.trijet.protocol.text.TextTable;
@@ -64,13 +66,17 @@ public final class MessageCommand {
                     "The newest messages of a topic, or those with an id or a key, or from a time on; 20 at most.")
     int find(@Mixin NodesContext context, @Parameters(paramLabel = "TOPIC") String topic, @ArgGroup @Nullable Mark mark)
             throws Failure, InterruptedException {
-        return print(context, get(context, "messages", (mark == null ? new Mark() : mark).query(topic)));
+        var page = get(context, "messages", (mark == null ? new Mark() : mark).query(topic));
+        if (page.messages().isEmpty()) KnownNames.explainTopic(context, topic);
+        return print(context, page);
     }
 
     @Command(description = "The newest dead letters of a consumer group: what it failed with too often.")
     int dead(@Mixin NodesContext context, @Parameters(paramLabel = "GROUP") String group)
             throws Failure, InterruptedException {
-        return print(context, get(context, "dead-letters", Map.of(CONSUMER, group)));
+        var page = get(context, "dead-letters", Map.of(CONSUMER, group));
+        if (page.messages().isEmpty()) KnownNames.explainGroup(context, group);
+        return print(context, page);
     }
 
     @Command(
@@ -85,6 +91,7 @@ public final class MessageCommand {
                     Optional<String> id)
             throws Failure, InterruptedException {
         var wanted = wanted(context, group, id);
+        if (wanted.isEmpty()) KnownNames.explainGroup(context, group);
         // The oldest first: an ordered group receives them in this order.
         for (var letter : wanted.reversed()) {
             var body = Map.of(CONSUMER, group, "id", letter.message().id(), "sentAgain", sentAgain(letter));
@@ -122,26 +129,40 @@ public final class MessageCommand {
         return ConsoleClient.get(context, name, query, MessagePage.class);
     }
 
+    /// A message as the node returned it. `unpackedBody` is the beginning of a compressed text.
+    record Shown(
+            @JsonUnwrapped ListedMessage listed,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> unpackedBody) {
+        static Shown of(ListedMessage listed) {
+            return new Shown(listed, listed.message().body().flatMap(CompressedBodies::text));
+        }
+    }
+
     private static int print(NodesContext context, MessagePage page) {
-        var messages = page.messages();
+        var messages = page.messages().stream().map(Shown::of).toList();
         context.output.print(
                 messages,
                 () -> CommandContext.table(
                                 messages,
                                 List.of("STORED", "TOPIC", "KEYS", "SENT AGAIN", "ID", "BODY"),
-                                (table, listed) -> row(table, listed, listed.message()))
+                                MessageCommand::row)
                         .toString());
         return messages.isEmpty() ? ExitCode.NO : ExitCode.DONE;
     }
 
-    private static void row(TextTable table, ListedMessage listed, FoundMessage message) {
+    private static void row(TextTable table, Shown shown) {
+        var listed = shown.listed();
+        var message = listed.message();
         table.row(
                 CommandContext.time(message.storedAtMillis()),
                 message.topic(),
                 message.keys().orElse("-"),
                 sentAgain(listed),
                 message.id(),
-                message.body().map(body -> beginning(body.text())).orElse(""));
+                shown.unpackedBody()
+                        .or(() -> message.body().map(BodyText::text))
+                        .map(MessageCommand::beginning)
+                        .orElse(""));
     }
 
     private static String beginning(String body) {

@@ -5,15 +5,20 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import io.trijet.tools.wire.AckStatus;
 import io.trijet.tools.wire.OwnCredentials;
+import io.trijet.tools.wire.TopicAdmin;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.EnumMap;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageQueue;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +28,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "send",
         header = "Send messages",
-        description = "Sends messages through the official client. Exit code 0: all acknowledged, 1: not.")
+        description = {
+            "Sends messages through the official client. Exit code 0: all acknowledged, 1: not.",
+            "'trijet send TOPIC' without --body, --body-file or --count sends each line of the standard input, and stops"
+                    + " at the first that is not acknowledged."
+        })
 public final class SendCommand implements Callable<Integer> {
     /// The client's own 3 seconds run from its first look for a route: on a busy machine a process that has just
     /// begun, above all one that loads TLS, needs them for itself.
@@ -32,8 +41,11 @@ public final class SendCommand implements Callable<Integer> {
     @Mixin
     private BrokerContext context = new BrokerContext();
 
-    @Option(names = "--topic", paramLabel = "TOPIC", description = "required, but with --file")
-    private String topic = "";
+    @Mixin
+    private TopicArgument topic = new TopicArgument();
+
+    @Mixin
+    private MessageOptions options = new MessageOptions();
 
     @Option(
             names = "--file",
@@ -45,17 +57,30 @@ public final class SendCommand implements Callable<Integer> {
     @Option(names = "--skip", paramLabel = "LINES", description = "begins so many lines later in it")
     private long skip;
 
-    @Option(names = "--count", paramLabel = "N", description = "default: ${DEFAULT-VALUE}")
-    private int count = 1;
+    @Option(names = "--count", paramLabel = "N", description = "so many messages with the same body (default: 1)")
+    private Optional<Integer> count = Optional.empty();
 
     @Option(names = "--body", paramLabel = "TEXT", description = "the text of every message (default: its number)")
     private Optional<String> body = Optional.empty();
 
-    @Option(names = "--tags", paramLabel = "TAG", description = "for consumers to filter by")
-    private String tags = "";
+    @Option(
+            names = "--body-file",
+            paramLabel = "FILE",
+            description = "the whole file is the body; - for the standard input")
+    private Optional<String> bodyFile = Optional.empty();
 
-    @Option(names = "--keys", paramLabel = "KEYS", description = "for finding messages, separated by blanks")
-    private String keys = "";
+    @Option(names = "--stdin", description = "each line of the standard input is a message, also with --topic")
+    private boolean isStdin;
+
+    private final InputStream standardInput;
+
+    public SendCommand() {
+        this(System.in);
+    }
+
+    public SendCommand(InputStream standardInput) {
+        this.standardInput = standardInput;
+    }
 
     /// Number of messages by outcome, and the id of the last one.
     record Sent(
@@ -66,6 +91,20 @@ public final class SendCommand implements Callable<Integer> {
             long unknown,
             @Nullable String lastMessageId,
             @Nullable String firstError) {
+        static final Sent NOTHING = new Sent(0, 0, 0, 0, 0, null, null);
+
+        /// With one more message.
+        Sent and(AckStatus status, @Nullable String id, @Nullable String error) {
+            return new Sent(
+                    sent + 1,
+                    acknowledged + (status == AckStatus.ACKNOWLEDGED ? 1 : 0),
+                    storedNotSafe + (status == AckStatus.STORED_NOT_SAFE ? 1 : 0),
+                    failed + (status == AckStatus.FAILED ? 1 : 0),
+                    unknown + (status == AckStatus.UNKNOWN ? 1 : 0),
+                    id == null ? lastMessageId : id,
+                    firstError == null ? error : firstError);
+        }
+
         String toText() {
             var text = "sent " + sent + ": acknowledged " + acknowledged + ", stored but not safe " + storedNotSafe
                     + ", failed " + failed + ", unknown " + unknown + "\n";
@@ -76,8 +115,7 @@ public final class SendCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        if (topic.isEmpty() == file.isEmpty())
-            throw new Failure(ExitCode.USAGE, "nothing to send, or two things", "give either --topic or --file");
+        check();
         var nameServers = preferablyReachable();
         var producer = new DefaultMQProducer("trijet-cli", OwnCredentials.hook());
         producer.setNamesrvAddr(nameServers);
@@ -90,15 +128,72 @@ public final class SendCommand implements Callable<Integer> {
                 context.output.print(resent, resent::toText);
                 return resent.stopped().isEmpty() ? ExitCode.DONE : ExitCode.NO;
             }
-            var sent = sendAll(producer);
+            var sent = sendAll(producer, queue(nameServers));
             context.output.print(sent, sent::toText);
-            return sent.acknowledged() == count ? ExitCode.DONE : ExitCode.NO;
+            return sent.acknowledged() == sent.sent() ? ExitCode.DONE : ExitCode.NO;
         } catch (MQClientException e) {
             throw new Failure(
-                    ExitCode.UNREACHABLE, "the client does not start: " + e.getMessage(), "check --namesrv", e);
+                    ExitCode.UNREACHABLE, "the client does not start: " + e.getMessage(), "check --cluster", e);
         } finally {
             producer.shutdown();
         }
+    }
+
+    private void check() throws Failure {
+        if (topic.isGiven() == file.isPresent())
+            throw new Failure(ExitCode.USAGE, "nothing to send, or two things", "give either a topic or --file");
+        if (file.isPresent()) {
+            if (!options.areGiven() && bodyFile.isEmpty() && !isStdin) return;
+            throw new Failure(ExitCode.USAGE, "--file sends saved messages as they are", "for a body: --body-file");
+        }
+        var _ = topic.name();
+        options.check();
+        if (count.orElse(1) < 0) throw new Failure(ExitCode.USAGE, "--count is negative", "");
+        boolean hasBody = body.isPresent() || bodyFile.isPresent();
+        if ((body.isPresent() && bodyFile.isPresent()) || (isStdin && (hasBody || count.isPresent())))
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "more than one option says what to send",
+                    "give one of --body, --body-file and --stdin; --stdin takes no --count");
+    }
+
+    /// With `--topic` alone a numbered message is sent: scripts that do so may have an input of their own.
+    private boolean readsLines() {
+        return isStdin || (topic.isArgument() && body.isEmpty() && bodyFile.isEmpty() && count.isEmpty());
+    }
+
+    private BodySource bodies() throws IOException {
+        if (readsLines()) {
+            if (Output.isTerminal()) context.output.tell("each line is a message; Ctrl-D ends");
+            return BodySource.lines(standardInput);
+        }
+        int times = count.orElse(1);
+        if (bodyFile.isPresent()) {
+            try (var input =
+                    bodyFile.get().equals("-") ? standardInput : Files.newInputStream(Path.of(bodyFile.get()))) {
+                var bytes = BodySource.whole(input);
+                return BodySource.counted(times, _ -> bytes);
+            }
+        }
+        if (body.isEmpty() && standardInput.available() > 0)
+            context.output.tell("the standard input is not sent: --stdin sends its lines");
+        return BodySource.counted(times, i -> body.orElse("message " + i).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// The queue of the message group; empty without one.
+    private Optional<MessageQueue> queue(String nameServers) throws Failure {
+        var key = options.messageGroup();
+        if (key.isEmpty()) return Optional.empty();
+        var name = topic.name();
+        var cluster = Connections.admin(nameServers);
+        if (KnownNames.lacksTopic(cluster, name))
+            throw new Failure(
+                    ExitCode.NO, "topic " + name + " does not exist", "trijet topic create " + name + " --type FIFO");
+        var placement = TopicAdmin.placement(cluster, name);
+        if (placement.current().isEmpty())
+            throw new Failure(ExitCode.REFUSED, "topic " + name + " has no writable queue", "trijet topic list");
+        var slot = placement.place(key.get());
+        return Optional.of(new MessageQueue(name, slot.broker(), slot.queueId()));
     }
 
     /// The client fails a message if the name server that it asks first is down. If all are, each message says so.
@@ -122,31 +217,37 @@ public final class SendCommand implements Callable<Integer> {
                 + (thrown.getCause() instanceof Exception cause ? ": " + reason(cause) : "");
     }
 
-    private Sent sendAll(DefaultMQProducer producer) throws InterruptedException {
-        var counts = new EnumMap<AckStatus, Long>(AckStatus.class);
-        String lastId = null;
-        String firstError = null;
-        for (int i = 0; i < count; i++) {
-            var text = body.orElse("message " + i);
-            var message = new Message(topic, tags, keys, text.getBytes(StandardCharsets.UTF_8));
-            try {
-                var result = producer.send(message);
-                counts.merge(AckStatus.of(result.getSendStatus()), 1L, Long::sum);
-                lastId = result.getOffsetMsgId();
-            } catch (InterruptedException e) {
-                throw e;
-            } catch (Exception e) { // The client declares and throws anything.
-                counts.merge(AckStatus.of(e), 1L, Long::sum);
-                if (firstError == null) firstError = reason(e);
+    /// Lines and ordered messages stop at the first that is not acknowledged: the later ones would overtake it.
+    private Sent sendAll(DefaultMQProducer producer, Optional<MessageQueue> queue)
+            throws Failure, InterruptedException {
+        var name = topic.name();
+        boolean stopsAtFailure = readsLines() || queue.isPresent();
+        var sent = Sent.NOTHING;
+        try {
+            var bodies = bodies();
+            for (var next = bodies.next(); next.isPresent(); next = bodies.next()) {
+                sent = send(producer, options.message(name, next.get()), queue, sent);
+                if (!stopsAtFailure || sent.acknowledged() == sent.sent()) continue;
+                context.output.tell("stopped at message " + sent.sent() + ": later ones were not sent");
+                break;
             }
+            return sent;
+        } catch (IOException e) {
+            var why = e instanceof NoSuchFileException ? "there is no file " + e.getMessage() : e.getMessage();
+            throw new Failure(
+                    ExitCode.USAGE, "the next body cannot be read: " + why, sent.sent() + " messages were sent", e);
         }
-        return new Sent(
-                count,
-                counts.getOrDefault(AckStatus.ACKNOWLEDGED, 0L),
-                counts.getOrDefault(AckStatus.STORED_NOT_SAFE, 0L),
-                counts.getOrDefault(AckStatus.FAILED, 0L),
-                counts.getOrDefault(AckStatus.UNKNOWN, 0L),
-                lastId,
-                firstError);
+    }
+
+    private static Sent send(DefaultMQProducer producer, Message message, Optional<MessageQueue> queue, Sent before)
+            throws InterruptedException {
+        try {
+            var result = queue.isPresent() ? producer.send(message, queue.get()) : producer.send(message);
+            return before.and(AckStatus.of(result.getSendStatus()), result.getOffsetMsgId(), null);
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) { // The client declares and throws anything.
+            return before.and(AckStatus.of(e), null, reason(e));
+        }
     }
 }

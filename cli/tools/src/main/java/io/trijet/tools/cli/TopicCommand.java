@@ -185,13 +185,16 @@ public final class TopicCommand {
     int delete(
             @Mixin BrokerContext context,
             @Parameters(paramLabel = TOPIC) String topic,
+            @Option(names = "--if-exists", description = "a topic that does not exist is no error") boolean mayLack,
             @Mixin Confirmation confirmation)
             throws Failure {
         var cluster = context.admin();
         var change = new TopicChange(
                 topic, TopicAdmin.onEach(topic, cluster.topicsByBroker()), Collections.emptySortedMap());
-        if (change.before().isEmpty())
-            return context.done(new Deletion(topic, false), "topic " + topic + " does not exist; nothing was deleted");
+        if (change.before().isEmpty()) {
+            context.done(new Deletion(topic, false), "topic " + topic + " does not exist; nothing was deleted");
+            return mayLack ? ExitCode.DONE : ExitCode.NO;
+        }
         confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::tell);
         cluster.deleteTopic(topic);
         return context.done(new Deletion(topic, true), "topic " + topic + " is deleted");

@@ -30,8 +30,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "trace",
         description = {
-            "Follows a message by the id or key that its producer knows: which nodes have it, whether it is safe, and",
-            "which consumer groups got it. Exit code 1: it is not there. A producer that sent it twice has two."
+            "Follows a message by the id or key that its producer knows.",
+            "Shows which nodes have it, whether it is safe, and which consumer groups got it. A message that"
+                    + " was sent twice is shown twice. Exit code 1: it is not there."
         })
 final class TraceCommand implements Callable<Integer> {
 
@@ -81,6 +82,7 @@ final class TraceCommand implements Callable<Integer> {
             for (var message : find(node, topic, text))
                 if (which.isMeant(message)) traces.add(trace(node, accounts, message));
         }
+        if (traces.isEmpty()) KnownNames.explainTopic(context, topic);
         context.output.print(traces, () -> text(traces));
         return traces.isEmpty() ? ExitCode.NO : ExitCode.DONE;
     }

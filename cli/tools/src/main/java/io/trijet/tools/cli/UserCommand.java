@@ -132,8 +132,9 @@ public final class UserCommand {
 
     @Command(
             description = {
-                "All users; of those with two secrets, when each was last used, about a minute exact, and until when the",
-                "former one is valid."
+                "All users, with their roles.",
+                "For a user with two secrets it shows when each was last used, to about a minute, and until when"
+                        + " the old one is valid."
             })
     int list(@Mixin BrokerContext context) throws Failure {
         var rows = context.users().accounts().stream().map(Row::of).toList();
@@ -183,9 +184,10 @@ public final class UserCommand {
 
     @Command(
             description = {
-                "Makes USER a super user with a new secret, where no super user can sign in any more.",
-                "Runs on the machine of any node, as the user of the node or as root: it needs the data directory that -c",
-                "names, no secret. A node that is stopped does it when it starts. The node's log and audit tell of it."
+                "Makes USER a super user with a new secret, if no super user can sign in any more.",
+                "Runs on the machine of any node, as the user of the node or as root: it needs the data directory"
+                        + " that -c names, and no secret. A node that is stopped does it when it starts. The node's log and"
+                        + " audit record it."
             })
     int recover(@Mixin BrokerContext context, @Mixin NewSecret secret, @Parameters(paramLabel = USER) String user)
             throws Failure, InterruptedException {
@@ -204,8 +206,10 @@ public final class UserCommand {
 
     @Command(
             description = {
-                "Gives a user these roles, and no others: trijet user roles ann developers readers",
-                "It may do what any of them may, besides its own policies. 'trijet acl allow Role:developers ...' makes a role."
+                "Gives a user these roles, and no others.",
+                "Example: trijet user roles ann developers readers",
+                "It may do what any of them may, besides its own policies. 'trijet acl allow Role:developers ...'"
+                        + " creates a role."
             })
     int roles(
             @Mixin BrokerContext context,
@@ -234,7 +238,13 @@ public final class UserCommand {
     }
 
     @Command(description = "Deletes a user and its policies.")
-    int delete(@Mixin BrokerContext context, @Parameters(paramLabel = USER) String user) throws Failure {
+    int delete(
+            @Mixin BrokerContext context,
+            @Parameters(paramLabel = USER) String user,
+            @Option(names = "--if-exists", description = "a user that does not exist is no error") boolean mayLack)
+            throws Failure {
+        if (!mayLack && KnownNames.lacksUser(context.users(), user))
+            throw new Failure(ExitCode.NO, "user " + user + " does not exist", "trijet user list");
         context.users().delete(user);
         return isNow(context, user, "deleted");
     }

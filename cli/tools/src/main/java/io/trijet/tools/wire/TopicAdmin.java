@@ -4,9 +4,11 @@ package io.trijet.tools.wire;
 import io.trijet.environment.Address;
 import io.trijet.protocol.Fields;
 import io.trijet.protocol.Frame;
+import io.trijet.protocol.KeyPlacement;
 import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
+import io.trijet.protocol.ResultCodec;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.TopicRoute;
 import io.trijet.protocol.body.TopicStats;
@@ -65,11 +67,21 @@ public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leader
     }
 
     public Writable writable(String topic) throws Failure {
-        var request = about(topic).add("trijetOwnBrokers", true).build();
-        var answer = ask(cluster.nameServers(), RequestCode.GET_ROUTEINFO_BY_TOPIC, request);
+        var answer = ownRoute(cluster, topic);
         return new Writable(
                 QueueSet.of(TopicRoute.fromJson(Json.read(answer.body())).queues()),
                 answer.fields().get(QueueSet.ORIGINAL_FIELD) != null);
+    }
+
+    /// The queues that nodes choose for the message groups of version 5 producers. Needs no leader.
+    public static KeyPlacement placement(ClusterAdmin cluster, String topic) throws Failure {
+        return KeyPlacement.of(ResultCodec.routed(Response.of(ownRoute(cluster, topic))));
+    }
+
+    private static Frame ownRoute(ClusterAdmin cluster, String topic) throws Failure {
+        var request = about(topic).add("trijetOwnBrokers", true).build();
+        return cluster.requests()
+                .success(cluster.nameServers(), RequestCode.GET_ROUTEINFO_BY_TOPIC, request, Response.NO_BODY);
     }
 
     private static Fields.Builder about(String topic) {

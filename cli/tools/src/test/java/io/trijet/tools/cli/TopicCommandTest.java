@@ -134,7 +134,9 @@ final class TopicCommandTest {
         assertThat(topic("delete", "t").err()).contains("deletes its 80 messages");
         assertThat(cluster.onEach).isEmpty();
 
-        assertThat(topic("delete", "t").out()).isEqualTo("topic t does not exist; nothing was deleted\n");
+        assertThat(cluster.run(new TopicCommand(), "delete", "t"))
+                .isEqualTo(new Run(ExitCode.NO, "topic t does not exist; nothing was deleted\n", ""));
+        assertThat(topic("delete", "t", "--if-exists").out()).contains("does not exist");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.trijet.grpc.wire.MessageType;
 import io.trijet.grpc.wire.SendMessageRequest;
 import io.trijet.grpc.wire.SendMessageResponse;
 import io.trijet.grpc.wire.SendResultEntry;
+import io.trijet.protocol.KeyPlacement;
 import io.trijet.protocol.QueueSet.Slot;
 import io.trijet.protocol.Request;
 import io.trijet.protocol.message.MessageProperties;
@@ -26,7 +27,6 @@ import io.trijet.session.message.Messages;
 import io.trijet.session.message.TopicTypes;
 import io.trijet.session.message.TransactionId;
 import io.trijet.session.route.Routes;
-import io.trijet.shard.topic.KeyPlacement;
 import java.util.ArrayDeque;
 import java.util.Optional;
 

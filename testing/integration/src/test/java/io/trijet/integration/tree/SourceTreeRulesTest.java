@@ -50,6 +50,7 @@ final class SourceTreeRulesTest {
 
     /// Bounded in what it makes of a message.
     private static final Set<String> INFLATES = Set.of(
+            "CompressedBodies.java",
             "CompressedTopics.java",
             "CopyBatch.java",
             "Messages.java",

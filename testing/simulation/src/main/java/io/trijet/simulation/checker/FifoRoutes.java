@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation.checker;
 
+import io.trijet.protocol.KeyPlacement;
 import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.body.TopicRoute;
-import io.trijet.shard.topic.KeyPlacement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.shard.topic;
+package io.trijet.protocol;
 
-import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.QueueSet.Slot;
-import io.trijet.protocol.Result;
 import java.util.List;
 import java.util.function.ToLongFunction;
 

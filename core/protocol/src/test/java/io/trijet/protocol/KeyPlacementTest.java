@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.trijet.shard.topic;
+package io.trijet.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.trijet.protocol.QueueSet;
 import io.trijet.protocol.QueueSet.Slot;
 import java.util.List;
 import java.util.stream.Collectors;

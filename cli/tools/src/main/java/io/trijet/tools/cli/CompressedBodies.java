@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import com.github.luben.zstd.ZstdInputStream;
+import io.trijet.api.answer.MessagePage.BodyText;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.InflaterInputStream;
+import net.jpountz.lz4.LZ4FrameInputStream;
+
+/// Unpacks the beginning of a body that a client compressed, which nodes return as hexadecimal digits. Pure.
+///
+/// The result is bounded, because a few bytes can unpack to very many.
+final class CompressedBodies {
+    static final int MAX_BYTES = 64 * 1024;
+
+    private CompressedBodies() {}
+
+    /// Empty if the body is not compressed, cannot be unpacked, or is no text.
+    static Optional<String> text(BodyText body) {
+        if (!Set.of("zlib", "lz4", "zstd").contains(body.encoding())) return Optional.empty();
+        var unpacked = new ByteArrayOutputStream();
+        var some = new byte[512];
+        try (var input = unpacking(body)) {
+            while (unpacked.size() < MAX_BYTES) {
+                int count = input.read(some, 0, Math.min(some.length, MAX_BYTES - unpacked.size()));
+                if (count < 0) break;
+                unpacked.write(some, 0, count);
+            }
+        } catch (IOException | RuntimeException _) {
+            // A node returns only the beginning of a long body: what came until then is its beginning.
+            if (body.isWhole()) return Optional.empty();
+        }
+        return decoded(unpacked.toByteArray());
+    }
+
+    private static InputStream unpacking(BodyText body) throws IOException {
+        var packed = new ByteArrayInputStream(HexFormat.of().parseHex(body.text()));
+        return switch (body.encoding()) {
+            case "lz4" -> new LZ4FrameInputStream(packed);
+            case "zstd" -> new ZstdInputStream(packed);
+            default -> new InflaterInputStream(packed);
+        };
+    }
+
+    /// The bytes may end in the middle of a character.
+    private static Optional<String> decoded(byte[] bytes) {
+        var text = CharBuffer.allocate(bytes.length);
+        var result = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes), text, false);
+        var string = text.flip().toString();
+        boolean isBinary = string.chars().anyMatch(c -> c < ' ' && c != '\n' && c != '\r' && c != '\t');
+        return result.isError() || isBinary || string.isEmpty() ? Optional.empty() : Optional.of(string);
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.protocol.ResponseCode;
+import io.trijet.protocol.access.ResourcePattern;
+import io.trijet.tools.exit.Failure;
+import io.trijet.tools.wire.ClusterAdmin;
+import io.trijet.tools.wire.Refusal;
+import io.trijet.tools.wire.UserAdmin;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Finds out whether a name is wrong, for commands that would otherwise wait forever or show an empty list.
+///
+/// A name is wrong only if the cluster says so: where it does not answer or rejects this user, the command goes on.
+final class KnownNames {
+    private KnownNames() {}
+
+    static boolean lacksTopic(ClusterAdmin cluster, String topic) {
+        try {
+            var _ = cluster.route(topic);
+            return false;
+        } catch (Failure e) {
+            return e instanceof Refusal refusal && refusal.responseCode() == ResponseCode.TOPIC_NOT_EXIST;
+        }
+    }
+
+    static boolean lacksUser(UserAdmin users, String user) {
+        try {
+            return users.users().stream().noneMatch(known -> known.name().equals(user));
+        } catch (Failure _) {
+            return false;
+        }
+    }
+
+    /// `subject` is a user or a role. Without a resource: whether it has no policy at all.
+    static boolean lacksPolicy(UserAdmin users, String subject, Optional<String> resource) {
+        try {
+            var wanted = resource.map(ResourcePattern::of);
+            return users.acls().stream()
+                    .filter(acl -> acl.user().equals(subject))
+                    .flatMap(acl -> Stream.concat(acl.custom().stream(), acl.defaults().stream()))
+                    .noneMatch(entry -> wanted.isEmpty() || wanted.get().equals(Optional.of(entry.resource())));
+        } catch (Failure _) {
+            return false;
+        }
+    }
+
+    /// Says on the standard error if the topic does not exist.
+    static void explainTopic(CommandContext context, String topic) {
+        try {
+            if (lacksTopic(context.admin(), topic)) context.output.tell("trijet: topic " + topic + " does not exist");
+        } catch (Failure _) {
+            // No name server was found: the result stands without an explanation.
+        }
+    }
+
+    /// The same for a consumer group.
+    static void explainGroup(CommandContext context, String group) {
+        try {
+            if (context.admin().groups().stream()
+                    .noneMatch(known -> known.name().equals(group)))
+                context.output.tell("trijet: consumer group " + group + " does not exist");
+        } catch (Failure _) {
+            // As above.
+        }
+    }
+}

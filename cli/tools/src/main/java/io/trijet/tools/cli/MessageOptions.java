@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.trijet.tools.cli;
+
+import io.trijet.protocol.message.PropertyNames;
+import io.trijet.tools.exit.ExitCode;
+import io.trijet.tools.exit.Failure;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageAccessor;
+import org.apache.rocketmq.common.message.MessageConst;
+import picocli.CommandLine.Option;
+
+/// The options of `send` that say what each message has besides its body.
+final class MessageOptions {
+    @Option(names = "--tags", paramLabel = "TAG", description = "for consumers to filter by")
+    private String tags = "";
+
+    @Option(names = "--keys", paramLabel = "KEYS", description = "for finding messages, separated by spaces")
+    private String keys = "";
+
+    @Option(
+            names = {"-p", "--property"},
+            paramLabel = "NAME=VALUE",
+            description = "a user property; can be repeated")
+    private Map<String, String> properties = new LinkedHashMap<>();
+
+    @Option(
+            names = "--message-group",
+            paramLabel = "KEY",
+            description = "keep the messages in order, in the queue that version 5 producers use for this key")
+    private Optional<String> messageGroup = Optional.empty();
+
+    @Option(
+            names = "--delay",
+            paramLabel = "TIME",
+            converter = UnitOptions.Time.class,
+            description = "deliver them after this time, as 30s or 2h")
+    private Optional<Duration> delay = Optional.empty();
+
+    Optional<String> messageGroup() {
+        return messageGroup;
+    }
+
+    /// Whether any is given that saved messages have of their own. `--tags` and `--keys` have always been ignored
+    /// there.
+    boolean areGiven() {
+        return !properties.isEmpty() || messageGroup.isPresent() || delay.isPresent();
+    }
+
+    /// Fails if no message could have these.
+    void check() throws Failure {
+        if (messageGroup.isPresent() && delay.isPresent())
+            throw new Failure(
+                    ExitCode.USAGE, "a delayed message has no place in an order", "give --message-group or --delay");
+        if (messageGroup.isPresent() && !isText(messageGroup.get()))
+            throw new Failure(ExitCode.USAGE, "--message-group is empty, or has a separator character", "");
+        for (var property : properties.entrySet()) {
+            var name = property.getKey();
+            if (MessageConst.STRING_HASH_SET.contains(name) || name.equals(PropertyNames.SHARDING_KEY))
+                throw new Failure(
+                        ExitCode.USAGE,
+                        name + " is a system property",
+                        "use --tags, --keys, --message-group or --delay, or another name");
+            if (!isText(name) || !isText(property.getValue()))
+                throw new Failure(
+                        ExitCode.USAGE,
+                        "property '" + name + "' has an empty name or value, or a separator character",
+                        "write --property region=eu");
+        }
+    }
+
+    /// The protocol separates properties with the characters 1 and 2.
+    private static boolean isText(String text) {
+        return !text.trim().isEmpty() && text.chars().noneMatch(c -> c == 1 || c == 2);
+    }
+
+    Message message(String topic, byte[] body) {
+        var message = new Message(topic, tags, keys, body);
+        properties.forEach(message::putUserProperty);
+        messageGroup.ifPresent(key -> MessageAccessor.putProperty(message, PropertyNames.SHARDING_KEY, key));
+        delay.filter(Duration::isPositive).ifPresent(time -> message.setDelayTimeMs(time.toMillis()));
+        return message;
+    }
+}
