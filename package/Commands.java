@@ -2,19 +2,41 @@
 import java.util.TreeSet;
 import picocli.CommandLine;
 
-/// `Commands.java MAIN`, on the class path of a program: prints a line for each of its commands, with the name, the
-/// summary and the long options between tabs. For the completion of the package, and the test of `commands`.
+/// `Commands.java MAIN`, on the class path of a program: prints a line for each of its commands and sub-commands. Its
+/// cells, between tabs: the name, as `topic create`; the summary; the long options; and the options that take a value,
+/// as `--type=NORMAL,FIFO` or `--queues=`. For `completion`, and the test of `commands`.
 public final class Commands {
     private Commands() {}
 
     public static void main(String[] arguments) throws ClassNotFoundException {
-        new CommandLine(Class.forName(arguments[0])).getSubcommands().forEach((name, line) -> {
+        print("", new CommandLine(Class.forName(arguments[0])));
+    }
+
+    private static void print(String path, CommandLine parent) {
+        parent.getSubcommands().forEach((name, line) -> {
             var command = line.getCommandSpec();
             var options = new TreeSet<String>();
-            for (var option : command.options())
-                for (var word : option.names()) if (word.startsWith("--") && !option.hidden()) options.add(word);
-            var summary = String.join(" ", command.usageMessage().header());
-            System.out.println(name + "\t" + summary + "\t" + String.join(" ", options));
+            var values = new TreeSet<String>();
+            for (var option : command.options()) {
+                if (option.hidden()) continue;
+                for (var word : option.names()) {
+                    if (word.startsWith("--")) options.add(word);
+                    if (option.negatable()) options.add(command.negatableOptionTransformer().makeNegative(word, command));
+                    if (option.arity().min() > 0) values.add(word + "=" + choices(option));
+                }
+            }
+            var usage = command.usageMessage();
+            var summary = usage.header().length > 0 ? usage.header() : usage.description();
+            System.out.println(String.join(
+                    "\t", path + name, summary.length > 0 ? summary[0] : "", String.join(" ", options), String.join(" ", values)));
+            print(path + name + " ", line);
         });
+    }
+
+    /// The formats of `-o` are documented in lower case.
+    private static String choices(CommandLine.Model.OptionSpec option) {
+        var candidates = option.completionCandidates();
+        var all = candidates == null ? "" : String.join(",", candidates);
+        return all.equals("TABLE,JSON") ? "table,json" : all;
     }
 }

@@ -10,7 +10,7 @@ program_of() {
   # Files are the node program's, nodes that run the tools'.
   [ "$2 ${3:-}" != "config convert" ] || { echo server && return; }
   while read -r program name _; do
-    [ "$program" = '#' ] || [ "$name" != "$2" ] || { echo "$program" && return; }
+    [[ $program = '#'* ]] || [ "$name" != "$2" ] || { echo "$program" && return; }
   done <"$1"
   return 1
 }
@@ -18,17 +18,21 @@ program_of() {
 # summary_of COMMAND TABLE
 summary_of() {
   local program name summary
-  while read -r program name summary; do [ "$program" = '#' ] || [ "$name" != "$1" ] || echo "$summary"; done <"$2"
+  while read -r program name summary; do [[ $program = '#'* ]] || [ "$name" != "$1" ] || echo "$summary"; done <"$2"
 }
 
 # print_commands LAUNCHER TABLE PROGRAMS: the head of a launcher's help. PROGRAMS is a regular expression.
 print_commands() {
-  local program name summary
-  printf 'Trijet: a highly available message broker that Apache RocketMQ clients talk to.\n\n'
+  local program name summary heading=
+  printf 'Trijet: a highly available message broker that Apache RocketMQ clients talk to.\n'
   while read -r program name summary; do
-    [ "$program" = '#' ] || ! [[ $program =~ ^($3)$ ]] || printf '  %s %-9s %s\n' "$1" "$name" "$summary"
+    [ "$program" != '##' ] || heading=$name${summary:+ $summary}
+    [[ $program != '#'* && $program =~ ^($3)$ ]] || continue
+    [ -z "$heading" ] || printf '\n%s:\n' "$heading"
+    heading=
+    printf '  %s %-9s %s\n' "$1" "$name" "$summary"
   done <"$2"
-  printf '\n%s COMMAND --help explains a command and its options.\n\n' "$1"
+  printf '\n%s help COMMAND explains a command and its options. --cluster ADDRESS names the cluster.\n\n' "$1"
 }
 
 # The options of every JVM, one a line, for an argument file. The collector is named by turning off all others: the

@@ -53,6 +53,23 @@ final class LauncherTest {
         assertThat(run("./trijet").output()).isEqualTo(help.output());
     }
 
+    @Test
+    void help_is_grouped_by_task_and_ends_with_the_development_commands() throws Exception {
+        var parts = run("./trijet", "help").output().split("\nDevelopment:\n", -1);
+
+        assertThat(parts).hasSize(2);
+        assertThat(parts[0])
+                .contains("\nBack up and recover:\n  ./trijet backup")
+                .doesNotContain("chaos", "fuzz");
+        assertThat(parts[1]).contains("./trijet chaos", "./trijet fuzz");
+    }
+
+    @Test
+    void help_with_a_name_explains_that_command() throws Exception {
+        assertThat(run("./trijet", "help", "build")).isEqualTo(run("./trijet", "build", "--help"));
+        assertThat(run("./trijet", "help", "fly").code()).isEqualTo(2);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"build", "test", "mutants", "package", "install"})
     void a_script_explains_itself(String command) throws Exception {
