@@ -60,7 +60,13 @@ final class BodyCommand implements Callable<Integer> {
     }
 
     private static byte[] unpacked(MessagePage.StoredBody stored) throws Failure {
-        return Base64.getDecoder().decode(stored.base64());
+        var bytes = Base64.getDecoder().decode(stored.base64());
+        if (stored.compression().isEmpty()) return bytes;
+        try {
+            return CompressedBodies.whole(stored.compression().get(), bytes, MAX_BYTES);
+        } catch (IOException e) {
+            throw new Failure(ExitCode.NO, "the body cannot be unpacked: " + e.getMessage(), "", e);
+        }
     }
 
     private int save(byte[] bytes, Path to) throws Failure {

@@ -3,6 +3,7 @@ package io.trijet.tools.cli;
 
 import com.github.luben.zstd.ZstdInputStream;
 import io.trijet.api.answer.MessagePage.BodyText;
+import io.trijet.protocol.text.Units;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.Set;
 import java.util.zip.InflaterInputStream;
 import net.jpountz.lz4.LZ4FrameInputStream;
 
-/// Unpacks the beginning of a body that a client compressed, which nodes return as hexadecimal digits. Pure.
+/// Unpacks bodies that clients compressed: nodes return them as they are stored. Pure.
 ///
 /// The result is bounded, because a few bytes can unpack to very many.
 final class CompressedBodies {
@@ -24,12 +25,12 @@ final class CompressedBodies {
 
     private CompressedBodies() {}
 
-    /// Empty if the body is not compressed, cannot be unpacked, or is no text.
+    /// The beginning of a listed body. Empty if it is not compressed, cannot be unpacked, or is no text.
     static Optional<String> text(BodyText body) {
         if (!Set.of("zlib", "lz4", "zstd").contains(body.encoding())) return Optional.empty();
         var unpacked = new ByteArrayOutputStream();
         var some = new byte[512];
-        try (var input = unpacking(body)) {
+        try (var input = unpacking(body.encoding(), HexFormat.of().parseHex(body.text()))) {
             while (unpacked.size() < MAX_BYTES) {
                 int count = input.read(some, 0, Math.min(some.length, MAX_BYTES - unpacked.size()));
                 if (count < 0) break;
@@ -42,9 +43,20 @@ final class CompressedBodies {
         return decoded(unpacked.toByteArray());
     }
 
-    private static InputStream unpacking(BodyText body) throws IOException {
-        var packed = new ByteArrayInputStream(HexFormat.of().parseHex(body.text()));
-        return switch (body.encoding()) {
+    /// All of a body. Throws if it is damaged, or longer than `maxBytes` once it is unpacked.
+    static byte[] whole(String compression, byte[] packed, int maxBytes) throws IOException {
+        try (var input = unpacking(compression, packed)) {
+            var bytes = input.readNBytes(maxBytes);
+            if (input.read() >= 0) throw new IOException("it has more than " + Units.BYTES.format(maxBytes));
+            return bytes;
+        } catch (RuntimeException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static InputStream unpacking(String compression, byte[] bytes) throws IOException {
+        var packed = new ByteArrayInputStream(bytes);
+        return switch (compression) {
             case "lz4" -> new LZ4FrameInputStream(packed);
             case "zstd" -> new ZstdInputStream(packed);
             default -> new InflaterInputStream(packed);

@@ -3,6 +3,7 @@ package io.trijet.tools.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.trijet.api.answer.MessagePage.BodyText;
 import java.io.IOException;
@@ -53,5 +54,16 @@ final class CompressedBodiesTest {
         assertThat(CompressedBodies.text(stored(new byte[5_000], CompressionType.ZLIB, 2048)))
                 .isEmpty();
         assertThat(CompressedBodies.text(new BodyText("00ff", "lz4", 2, true))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_whole_body_is_unpacked_up_to_a_limit(CompressionType type) throws Exception {
+        var body = TEXT.getBytes(UTF_8);
+        var packed = CompressorFactory.getCompressor(type).compress(body, 5);
+        var name = type.name().toLowerCase(Locale.ROOT);
+        assertThat(CompressedBodies.whole(name, packed, body.length)).isEqualTo(body);
+        assertThatThrownBy(() -> CompressedBodies.whole(name, packed, body.length - 1))
+                .hasMessageContaining("more than");
     }
 }
