@@ -43,6 +43,7 @@ final class GivenAddressTest {
     private static final Map<String, String> ARGUMENTS = Map.ofEntries(
             Map.entry("send", "--topic t --body b"),
             Map.entry("consume", "--topic t --idle 1 --count 1"),
+            Map.entry("group reset", "g --to-end"),
             Map.entry("node add", "n3@127.0.0.1:1"),
             Map.entry("node replace", "n2 --with n3@127.0.0.1:1"),
             Map.entry("node copies", "3"),

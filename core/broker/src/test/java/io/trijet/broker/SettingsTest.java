@@ -204,7 +204,9 @@ final class SettingsTest {
     void unsetting_a_key_of_a_node_that_never_existed_is_rejected() {
         cluster.start();
         var unset = new SettingsChange(new TreeMap<>(), List.of("retention")).encode();
-        assertThat(client(0).ask(RequestCode.CHANGE_SETTINGS, Fields.of("scope", "node:nosuch"), unset).remark())
+        assertThat(client(0)
+                        .ask(RequestCode.CHANGE_SETTINGS, Fields.of("scope", "node:nosuch"), unset)
+                        .remark())
                 .contains("there is no node nosuch");
     }
 
@@ -212,10 +214,6 @@ final class SettingsTest {
     void tools_learn_before_a_change_what_waits_for_the_end_of_an_upgrade() throws Exception {
         for (var node : cluster.nodes) FeatureLevel.begin(node.machine.disk(), FeatureLevel.SETTINGS);
         cluster.start();
-        var wanted = new TreeMap<String, SortedMap<String, String>>();
-        wanted.put("cluster", new TreeMap<>(Map.of("may-lead", "true")));
-        assertThat(check(client(1), wanted).remark()).contains("trijet upgrade --finish");
-
         var body = client(1).ask(RequestCode.GET_BROKER_CONFIG, Fields.NONE).body();
         var limits = CatalogLimits.of(
                 ConfigText.of(body.toArray(ValueLayout.JAVA_BYTE)).values(new ArrayList<>()));

@@ -94,8 +94,7 @@ public final class Main {
         if (e instanceof ConfigException || e instanceof IOException) return refuse(e);
         Object command = line.getCommand();
         if (command instanceof ServerCommand) LOG.error("failed exit={}", Exit.INTERNAL, e);
-        else if (e instanceof UncheckedIOException unchecked && unchecked.getCause() instanceof IOException cause)
-            return refuse(cause);
+        else if (e instanceof UncheckedIOException && e.getCause() instanceof IOException cause) return refuse(cause);
         else InternalFailure.print(e, System.getenv(), line.getErr());
         return Exit.INTERNAL;
     }

@@ -129,7 +129,8 @@ public final class BackupCommand implements Callable<Integer> {
     private List<String> urls(BackupAddresses addresses) throws ConfigException {
         for (var url : urls)
             if (!url.matches("https?://.+"))
-                throw new ParameterException(command.commandLine(), "--url '" + url + "' is no URL: write http://HOST:8071");
+                throw new ParameterException(
+                        command.commandLine(), "--url '" + url + "' is no URL: write http://HOST:8071");
         if (cluster.isEmpty()) return urls.isEmpty() ? addresses.find(file) : urls;
         if (!urls.isEmpty() || file.isPresent())
             throw new ParameterException(command.commandLine(), "give either --cluster, or --url or -c");

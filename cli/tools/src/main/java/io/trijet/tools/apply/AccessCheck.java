@@ -89,7 +89,9 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         boolean isDisabled = supers.stream().anyMatch(user -> enabled.contains(user.name()));
         if (!isDisabled && !limits.authenticates()) return;
         var why = "no enabled super user would be left of " + String.join(", ", enabled) + ": keep one";
-        var named = enabled.stream().filter(wanted.users()::containsKey).findFirst();
+        var named = enabled.stream()
+                .filter(user -> wanted.users().containsKey(user))
+                .findFirst();
         faults.add(named.map(this::placeOf).orElseGet(() -> wanted.places().of(Section.USERS)), why);
     }
 

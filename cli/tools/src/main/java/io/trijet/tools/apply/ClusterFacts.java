@@ -5,7 +5,6 @@ import io.trijet.protocol.body.CatalogLimits;
 import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.body.TopicConfig;
 import io.trijet.protocol.body.UserInfo;
-import io.trijet.protocol.name.Names;
 import io.trijet.protocol.name.SettingScope;
 import io.trijet.protocol.name.SettingScope.Kind;
 import io.trijet.tools.apply.WantedState.Section;
@@ -34,7 +33,7 @@ public record ClusterFacts(
                 || !wanted.groups().isEmpty()
                 || wanted.settings().keySet().stream()
                         .flatMap(scope -> SettingScope.parse(scope).stream())
-                        .anyMatch(scope -> scope.kind() == Kind.TOPIC);
+                        .anyMatch(scope -> scope.kind() == Kind.TOPIC || scope.kind() == Kind.GROUP);
         // Users and settings can be changed while some broker name has no leader.
         if (!needsTopics) return new ClusterFacts(admins.settings().limits(), Set.of(), Set.of(), Set.of(), users);
         var cluster = admins.cluster();
@@ -45,11 +44,7 @@ public record ClusterFacts(
                 .map(TopicConfig::name)
                 .filter(topic -> !system.contains(topic))
                 .collect(Collectors.toSet());
-        boolean needsGroups =
-                !wanted.groups().isEmpty() || wanted.topics().keySet().stream().anyMatch(Names::isDeadLetterTopic);
-        var groups = needsGroups
-                ? cluster.groups().stream().map(GroupConfig::name).collect(Collectors.toSet())
-                : Set.<String>of();
+        var groups = cluster.groups().stream().map(GroupConfig::name).collect(Collectors.toSet());
         return new ClusterFacts(limits, topics, system, groups, users);
     }
 

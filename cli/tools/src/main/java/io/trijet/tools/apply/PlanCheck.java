@@ -139,6 +139,9 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
             if (scope.kind() == Kind.TOPIC)
                 missing("topic", scope.name(), facts.topics(), wanted.topics().keySet())
                         .ifPresent(note -> notes.add(place + note));
+            if (scope.kind() == Kind.GROUP)
+                missing("group", scope.name(), facts.groups(), wanted.groups().keySet())
+                        .ifPresent(note -> notes.add(place + note));
         }
         for (var topic : wanted.topics().keySet())
             Names.groupOf(topic)

@@ -36,11 +36,11 @@ final class KnownNames {
     /// `subject` is a user or a role. Without a resource: whether it has no policy at all.
     static boolean lacksPolicy(UserAdmin users, String subject, Optional<String> resource) {
         try {
-            var wanted = resource.map(ResourcePattern::of);
+            var wanted = resource.flatMap(ResourcePattern::of);
             return users.acls().stream()
                     .filter(acl -> acl.user().equals(subject))
                     .flatMap(acl -> Stream.concat(acl.custom().stream(), acl.defaults().stream()))
-                    .noneMatch(entry -> wanted.isEmpty() || wanted.get().equals(Optional.of(entry.resource())));
+                    .noneMatch(entry -> resource.isEmpty() || wanted.equals(Optional.of(entry.resource())));
         } catch (Failure _) {
             return false;
         }

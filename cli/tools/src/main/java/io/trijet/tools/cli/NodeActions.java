@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         description = "What can be asked of single nodes.")
 public final class NodeActions {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration MAX_LINGER = Duration.ofSeconds(120);
+    private static final Duration MAX_LINGER = Duration.ofMinutes(2);
     private static final String LINGER = "how long it waits at most until clients, which poll their routes every 30 s,"
             + " have turned to others (up to 120s; default: 35s)";
 
@@ -64,9 +64,9 @@ public final class NodeActions {
                 .map(ClusterStatus.Group::group)
                 .toList();
         try (var api = nodes.api(node)) {
-        context.output.tell(
-                "draining " + node + ": it transfers its leads to nodes that can take them, and clients have "
-                        + linger.toSeconds() + " s to turn to the others ...");
+            context.output.tell(
+                    "draining " + node + ": it transfers its leads to nodes that can take them, and clients have "
+                            + linger.toSeconds() + " s to turn to the others ...");
             api.post("/v1/drain", Map.of("lingerMillis", linger.toMillis()), PATIENCE.plus(linger));
         }
         var moved = nodes.status().groups().stream()

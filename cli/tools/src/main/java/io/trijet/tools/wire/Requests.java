@@ -69,11 +69,7 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
     /// The answer of that node, if it is a success.
     public static Frame checked(Address address, int code, Frame answer) throws Failure {
         if (answer.code() == ResponseCode.SUCCESS) return answer;
-        throw new Refusal(
-                exitCodeFor(answer.code()),
-                code,
-                answer,
-                hintFor(address, answer));
+        throw new Refusal(exitCodeFor(answer.code()), code, answer, hintFor(address, answer));
     }
 
     private static String hintFor(Address address, Frame answer) {

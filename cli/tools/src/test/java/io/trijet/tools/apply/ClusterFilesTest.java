@@ -9,6 +9,7 @@ import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,7 +202,7 @@ final class ClusterFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16", "UTF-16LE", "x-UTF-16LE-BOM", "ISO-8859-1"})
-    void a_file_is_read_as_editors_save_it(String charset) throws Exception {
+    void a_file_is_read_as_editors_save_it(Charset charset) throws Exception {
         var file = Files.write(directory.resolve("a.yaml"), "# Müller\r\ntopics:\r\n  a: {}\r\n".getBytes(charset));
         assertThat(read(file).topics()).containsOnlyKeys("a");
     }

@@ -154,10 +154,12 @@ final class PlanCheckTest {
                   user:rot: { in: 1/s }
                   user:root: { in: 1/s }
                   'user:*': { in: 1/s }
+                  group:nosuch: { out: 1/s }
                   topic:new: { in: 1/s }
                 """).notes();
         assertThat(notes)
                 .containsExactly(
+                        "standard input:6:3: note: there is no group nosuch",
                         "standard input:3:3: note: there is no user rot; did you mean 'root'?",
                         "standard input:1:11: note: there is no group reader; did you mean 'readers'?");
     }

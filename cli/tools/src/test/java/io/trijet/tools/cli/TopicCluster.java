@@ -9,6 +9,7 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.protocol.body.DataVersion;
+import io.trijet.protocol.body.GroupConfigs;
 import io.trijet.protocol.body.MessageQueue;
 import io.trijet.protocol.body.NameList;
 import io.trijet.protocol.body.QueueCounts;
@@ -87,6 +88,8 @@ final class TopicCluster implements AutoCloseable {
                 yield Response.ok(Fields.of("offset", Long.toString(first)));
             }
             case RequestCode.GET_ROUTEINFO_BY_TOPIC -> route();
+            case RequestCode.GET_ALL_SUBSCRIPTIONGROUP_CONFIG ->
+                Response.ok(new GroupConfigs(List.of(), new DataVersion(0, 0, 0)).encode());
             case RequestCode.GET_BROKER_CONFIG -> Response.ok();
             default -> write(request, broker);
         };
