@@ -50,7 +50,7 @@ class AnswerJsonTest {
         if (type == boolean.class || type == Boolean.class) return true;
         if (type == int.class) return 7;
         if (type == long.class || type == Long.class) return 1L << 40;
-        if (type == Double.class) return 0.5;
+        if (type == double.class || type == Double.class) return 0.5;
         if (type == ByteBuffer.class) return ByteBuffer.wrap(new byte[] {1, 2});
         return filled((Class<?>) type);
     }
