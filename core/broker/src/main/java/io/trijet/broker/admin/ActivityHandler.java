@@ -66,10 +66,9 @@ public final class ActivityHandler implements Feature {
 
     private NodeActivity ofNode(AdminRequest.DescribeNodeActivity request) {
         var events = node.events;
-        long after = request.startedMillis() == events.startedMillis() ? request.after() : 0;
         return new NodeActivity(
                 events.startedMillis(),
-                request.after() < 0 ? List.of() : events.after(after),
+                request.after() < 0 ? List.of() : events.after(request.startedMillis(), request.after()),
                 node.excesses.recent(context.clock().nanos()));
     }
 

@@ -69,10 +69,11 @@ public final class NodeEvents {
         return text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS - 3) + "...";
     }
 
-    /// Those with a higher number, the oldest first.
-    public List<NodeActivity.Event> after(long number) {
+    /// Those with a higher number, the oldest first. All, if the number is of another start of the node.
+    public List<NodeActivity.Event> after(long ofStartMillis, long number) {
+        long known = ofStartMillis == startedMillis ? number : 0;
         return Objects.requireNonNull(events.get()).stream()
-                .filter(event -> event.number() > number)
+                .filter(event -> event.number() > known)
                 .toList();
     }
 }

@@ -17,17 +17,23 @@ class NodeEventsTest {
         for (int i = 0; i <= NodeEvents.MAX_EVENTS; i++)
             log.add(NodeEvents.Kind.GROUP, "x".repeat(NodeEvents.MAX_CHARS + 1), "ann");
 
-        assertThat(log.after(0)).hasSize(NodeEvents.MAX_EVENTS).first().satisfies(event -> {
-            assertThat(event.number()).isEqualTo(2);
-            assertThat(event.text()).hasSize(NodeEvents.MAX_CHARS);
-        });
-        assertThat(log.after(NodeEvents.MAX_EVENTS)).hasSize(1);
+        assertThat(log.after(log.startedMillis(), 0))
+                .hasSize(NodeEvents.MAX_EVENTS)
+                .first()
+                .satisfies(event -> {
+                    assertThat(event.number()).isEqualTo(2);
+                    assertThat(event.text()).hasSize(NodeEvents.MAX_CHARS);
+                });
+        assertThat(log.after(log.startedMillis(), NodeEvents.MAX_EVENTS)).hasSize(1);
+        assertThat(log.after(log.startedMillis() - 1, NodeEvents.MAX_EVENTS)).hasSize(NodeEvents.MAX_EVENTS);
     }
 
     @Test
     void what_one_caller_repeats_at_once_is_one_event() {
         for (var who : List.of("ann", "ann", "bob", "ann")) log.add(NodeEvents.Kind.GROUP, "redriven", who);
 
-        assertThat(log.after(0)).extracting(NodeActivity.Event::who).containsExactly("ann", "bob", "ann");
+        assertThat(log.after(log.startedMillis(), 0))
+                .extracting(NodeActivity.Event::who)
+                .containsExactly("ann", "bob", "ann");
     }
 }

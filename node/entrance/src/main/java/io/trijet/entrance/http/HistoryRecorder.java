@@ -70,8 +70,10 @@ final class HistoryRecorder implements AutoCloseable {
 
     private void run() {
         try {
-            while (node.served().isEmpty()) if (isClosedSoon()) return;
-            record(node.known(), new ClusterHistory(data));
+            boolean isClosed = false;
+            while (!isClosed && node.served().isEmpty()) isClosed = isClosedSoon();
+            // Also if it is closed by now: the node may have served since the last look.
+            if (node.served().isPresent()) record(node.known(), new ClusterHistory(data));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -91,7 +93,7 @@ final class HistoryRecorder implements AutoCloseable {
                 "");
         var watch = new MemberWatch(events);
         long dueNanos = System.nanoTime();
-        do {
+        for (boolean isClosed = closed.getCount() == 0; !isClosed; isClosed = isClosedSoon()) {
             boolean isDue = System.nanoTime() - dueNanos >= 0;
             if (isDue) dueNanos = Math.max(dueNanos + ClusterHistory.STEP.toNanos(), System.nanoTime());
             try {
@@ -99,7 +101,7 @@ final class HistoryRecorder implements AutoCloseable {
             } catch (RuntimeException | AssertionError e) {
                 if (isDue && closed.getCount() > 0) LOG.warn("history has a gap", e);
             }
-        } while (!isClosedSoon());
+        }
         keepOwnEvents(broker, kept);
     }
 
@@ -119,7 +121,7 @@ final class HistoryRecorder implements AutoCloseable {
         var events = broker.parts().events();
         var self = broker.config().self().name();
         var cursor = kept.cursorOf(self);
-        var added = events.after(cursor.startedMillis() == events.startedMillis() ? cursor.number() : 0);
+        var added = events.after(cursor.startedMillis(), cursor.number());
         kept.add(self, new NodeActivity(events.startedMillis(), added, List.of()));
     }
 
