@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Gatherers;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,19 +101,24 @@ final class ResetCommand implements Callable<Integer> {
             context.output.print(plan, () -> text(plan));
             if (isDryRun) return ExitCode.DONE;
             confirm(plan);
-            for (var part : plan.queues().stream()
-                    .gather(Gatherers.windowFixed(OffsetReset.MAX_QUEUES))
-                    .toList())
-                console.post(
-                        "reset",
-                        Map.of(
-                                "consumer",
-                                group,
-                                "queues",
-                                part.stream().map(ResetCommand::move).toList()));
+            reset(console, plan.queues().stream().map(ResetCommand::move).toList());
         }
         context.output.tell("group " + group + " is reset; a consumer that runs follows within half a minute");
         return ExitCode.DONE;
+    }
+
+    /// A node's hint is about its one request, so after the first it would be wrong.
+    private void reset(ConsoleClient console, List<Map<String, Object>> moves) throws Failure, InterruptedException {
+        for (int done = 0; done < moves.size(); done += OffsetReset.MAX_QUEUES) {
+            var part = moves.subList(done, Math.min(moves.size(), done + OffsetReset.MAX_QUEUES));
+            try {
+                console.post("reset", Map.of("consumer", group, "queues", part));
+            } catch (Failure e) {
+                if (done == 0) throw e;
+                var hint = "at least " + done + " of " + moves.size() + " queues are reset; run the command again";
+                throw new Failure(e.code(), String.valueOf(e.getMessage()), hint, e);
+            }
+        }
     }
 
     private static Map<String, Object> move(QueueReset reset) {
