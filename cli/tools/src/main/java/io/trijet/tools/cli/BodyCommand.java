@@ -71,7 +71,7 @@ final class BodyCommand implements Callable<Integer> {
 
     private int save(byte[] bytes, Path to) throws Failure {
         try {
-            Files.write(to, bytes, StandardOpenOption.CREATE_NEW);
+            writeNew(bytes, to);
         } catch (FileAlreadyExistsException e) {
             throw new Failure(ExitCode.REFUSED, to + " exists", "name another file", e);
         } catch (IOException e) {
@@ -79,6 +79,17 @@ final class BodyCommand implements Callable<Integer> {
         }
         return context.done(
                 Map.of("saved", to.toString(), "bytes", bytes.length), bytes.length + " bytes saved to " + to);
+    }
+
+    /// Leaves no part of the body behind: it would look like the whole one.
+    private static void writeNew(byte[] bytes, Path to) throws IOException {
+        var created = Files.newOutputStream(to, StandardOpenOption.CREATE_NEW);
+        try (created) {
+            created.write(bytes);
+        } catch (IOException e) {
+            Files.deleteIfExists(to);
+            throw e;
+        }
     }
 
     private String text(byte[] bytes) throws Failure {
