@@ -105,7 +105,7 @@ public final class HttpApi implements AutoCloseable {
             throw new Failure(
                     ExitCode.UNREACHABLE,
                     String.valueOf(e.getMessage()),
-                    "start a cluster (in a checkout: ./trijet up), or name it with -c, --url or --node-urls",
+                    "start a cluster (in a checkout: ./trijet up), or name it with --cluster",
                     e);
         }
     }

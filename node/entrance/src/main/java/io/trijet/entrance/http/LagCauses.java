@@ -55,9 +55,7 @@ final class LagCauses {
                 .distinct()
                 .limit(MAX_NAMED)
                 .forEach(causes::add);
-        var standing = group.queues.stream()
-                .filter(queue -> queue.standsMillis() >= BacklogCounter.STUCK_AFTER.toMillis())
-                .toList();
+        var standing = group.queues.stream().filter(LagCauses::stands).toList();
         var blocked = group.queues.stream()
                 .filter(queue -> isBlocked(queue, group.isOrdered))
                 .toList();
@@ -95,8 +93,12 @@ final class LagCauses {
                         + throttled.limit() + ".");
     }
 
+    private static boolean stands(ConsumedQueue queue) {
+        return queue.standsMillis() >= BacklogCounter.STUCK_AFTER.toMillis();
+    }
+
     private static boolean isBlocked(ConsumedQueue queue, boolean isOrdered) {
-        boolean stands = queue.standsMillis() >= BacklogCounter.STUCK_AFTER.toMillis();
+        boolean stands = stands(queue);
         return (stands && queue.locked()) || (isOrdered && queue.inFlight() > 0 && (stands || queue.retried() > 0));
     }
 
