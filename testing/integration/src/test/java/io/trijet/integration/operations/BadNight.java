@@ -2,6 +2,7 @@
 package io.trijet.integration.operations;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.trijet.harness.cluster.NodePlan;
@@ -54,7 +55,12 @@ final class BadNight implements AutoCloseable {
         this.cluster = cluster;
         cluster.createTopic(TOPIC, 2);
         var before = cluster.leader("broker-b");
-        dead = cluster.killLeader("broker-b").name();
+        var events = before.node().data().resolve("history-events.jsonl");
+        TestCluster.await("the leader has recorded its start: a node that is killed loses its last second of events")
+                .untilAsserted(() ->
+                        assertThat(events).content().contains(before.node().name() + " has started"));
+        dead = before.node().name();
+        cluster.kill(dead);
         cluster.awaitLeaderAfter("broker-b", before);
         clients = new Clients(living().namesrvAddress());
         version5 = new GrpcClients(living().grpcAddress(), false);
