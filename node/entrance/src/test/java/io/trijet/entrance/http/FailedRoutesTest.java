@@ -69,8 +69,9 @@ final class FailedRoutesTest {
         loops.close();
     }
 
+    /// Routes run on virtual threads. The recorder of the history asks too, on a thread of its own.
     private Optional<BrokerNode> node() {
-        fault.run();
+        if (Thread.currentThread().isVirtual()) fault.run();
         return Optional.empty();
     }
 
