@@ -18,21 +18,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// Keys for users and permissions.
+/// Keys for authentication and authorization.
 public final class AccessKeys {
     private static final int MAX_PORT = 65_535;
 
     static final Key<AccessMode> AUTHENTICATION = new Key<>(
                     "authentication",
                     "disabled",
-                    "disabled, permissive (log what would be refused) or enforcing: clients need a user and its permissions",
+                    "disabled, permissive (only log violations) or enforcing (clients need a user with" + " permissions)",
                     text -> Keys.choice(AccessMode.class, text))
             .alias("authenticationEnabled", AccessKeys::modeOfSwitch)
             .alias("authorizationEnabled", AccessKeys::modeOfSwitch);
     static final Key<Optional<Path>> FIRST_USER_FILE = new Key<>(
                     "first-user-file",
                     "",
-                    "file of mode 600 with accessKey and secretKey of the super user that a cluster without one gets",
+                    "file (mode 600) with accessKey and secretKey of the initial super user",
                     Keys::path)
             .ofPath();
     static final Key<Boolean> AUDIT_LOG =
@@ -40,29 +40,28 @@ public final class AccessKeys {
     public static final Key<Optional<Path>> AUDIT_FILE = new Key<>(
                     "audit-file",
                     "",
-                    "file of its own for what audit-log logs, which it turns on, and for refusals; another one each day"
-                            + " and after 64 MiB, kept for 90 days",
+                    "separate file for the audit log and denied requests; enables audit-log; rotated daily" + " and at 64 MiB, kept 90 days",
                     Keys::path)
             .ofPath();
     static final Key<Set<String>> HTTP_OPEN = new Key<>(
             "http-open",
             "health,metrics",
-            "what other machines read over HTTP without a user when authentication is enforcing: health, metrics, or none",
+            "HTTP routes open to anonymous remote callers when authentication is enforcing: health," + " metrics, or none",
             AccessKeys::pages);
     static final Key<Boolean> HTTP_TRUST_LOCAL = new Key<>(
             "http-trust-local",
             "true",
-            "whether processes on this machine use HTTP without a user or the token; set it to false if a proxy runs here",
+            "local processes need no user or token for HTTP; disable behind a local proxy",
             BooleanWords::parse);
     static final Key<Optional<URI>> HTTP_PUBLIC_URL = new Key<>(
             "http-public-url",
             "",
-            "URL at which browsers reach the console through a reverse proxy or Ingress, as https://mq.example.com",
+            "console URL behind a reverse proxy or Ingress (https://mq.example.com)",
             AccessKeys::publicUrl);
     private static final Key<Integer> MAX_USERS = new Key<>(
             "max-users",
             Integer.toString(AccessSettings.disabled().maxUsers()),
-            "users of the cluster",
+            "users in the cluster",
             Integer::valueOf);
 
     private AccessKeys() {}

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Keys for the archive to which the oldest messages of topics go that are kept longer than the log.
+/// Keys for the archive, which stores the oldest messages of topics that are retained longer than the log.
 final class ArchiveKeys {
     private static final String BUCKET = "[A-Za-z0-9._-]+";
     private static final String HOST_LABEL = "[a-z0-9][a-z0-9-]{1,61}[a-z0-9]";
@@ -26,47 +26,44 @@ final class ArchiveKeys {
     static final Key<Optional<URI>> ARCHIVE = new Key<>(
             "archive",
             "",
-            "where the oldest messages go of topics that are kept longer than the log: s3://BUCKET/PREFIX, or"
-                    + " file:///DIRECTORY that all nodes share; empty: nowhere",
+            "tiered storage for topics retained longer than the log: s3://BUCKET/PREFIX or a shared" + " file:///DIRECTORY",
             ArchiveKeys::place);
     static final Key<String> REGION =
-            new Key<>("archive-region", "us-east-1", "region of the archive's bucket", String::strip);
+            new Key<>("archive-region", "us-east-1", "region of the bucket", String::strip);
     static final Key<Optional<URI>> ENDPOINT = new Key<>(
             "archive-endpoint",
             "",
-            "storage other than Amazon's that speaks S3, as https://minio.example.com:9000",
+            "URL of S3-compatible storage (https://minio.example.com:9000)",
             ArchiveKeys::endpoint);
     static final Key<Addressing> ADDRESSING = new Key<>(
             "archive-addressing",
             "auto",
-            "virtual: requests go to BUCKET.HOST, as Alibaba OSS and Tencent COS require; path: to HOST/BUCKET; auto:"
-                    + " path with archive-endpoint, else virtual",
+            "virtual (BUCKET.HOST; required by Alibaba OSS and Tencent COS), path (HOST/BUCKET) or" + " auto (path only with archive-endpoint)",
             text -> Keys.choice(Addressing.class, text));
     static final Key<Optional<Path>> TRUST = new Key<>(
                     "archive-trust",
                     "",
-                    "PEM file with the issuers of the storage's certificate; empty: the public ones",
+                    "PEM file with the storage's CAs; default: public CAs",
                     Keys::path)
             .ofPath();
     static final Key<String> ACCESS_KEY = new Key<>(
             "archive-access-key",
             "",
-            "id of the access key for the bucket; empty: as the AWS variables of the environment or the user's"
-                    + " ~/.aws say",
+            "access key id; default: from AWS environment variables or ~/.aws",
             String::strip);
     static final Key<Optional<Path>> SECRET_FILE = new Key<>(
-                    "archive-secret-file", "", "file of mode 600 with the secret of this access key", Keys::path)
+                    "archive-secret-file", "", "file (mode 600) with the secret access key", Keys::path)
             .ofPath();
     static final Key<Boolean> MACHINE = new Key<>(
             "archive-machine-identity",
             "false",
-            "without an access key, also ask AWS for the role of this pod's service account, this container or this machine",
+            "without an access key, use the AWS role of the service account, container or instance",
             BooleanWords::parse);
 
     static final Key<Duration> GRACE = new Key<>(
                     "archive-grace",
                     "7d",
-                    "how long an object stays in the archive after retention has dropped its messages, so that older backups can still be restored",
+                    "how long expired objects stay archived, so that older backups remain restorable",
                     Units::duration)
             .live();
 
@@ -98,8 +95,7 @@ final class ArchiveKeys {
         var addressing = values.get(ADDRESSING);
         if (addressing != Addressing.VIRTUAL) return addressing;
         if (!bucket.matches(HOST_LABEL))
-            throw new ConfigException(ADDRESSING + " is virtual, but the bucket '" + bucket
-                    + "' cannot begin a host name: that takes 3 to 63 lower-case letters, digits and hyphens");
+            throw new ConfigException(ADDRESSING + " is virtual, but the bucket '" + bucket + "' is not valid in a host name: use 3 to 63 lower-case letters, digits and hyphens");
         var host = values.get(ENDPOINT).map(URI::getHost).orElse("");
         if (host.matches(IP_ADDRESS))
             throw new ConfigException(
@@ -111,7 +107,7 @@ final class ArchiveKeys {
         var file = values.get(TRUST);
         if (file.isEmpty()) return List.of();
         if (values.get(ENDPOINT).map(URI::getScheme).orElse("https").equals("http"))
-            throw new ConfigException(TRUST + " is set, but " + ENDPOINT + " is not encrypted: write https://");
+            throw new ConfigException(TRUST + " is set, but " + ENDPOINT + " is not encrypted: use https://");
         try {
             return PemFile.read(file.get()).certificates();
         } catch (IOException e) {
@@ -123,7 +119,7 @@ final class ArchiveKeys {
         var id = values.get(ACCESS_KEY);
         var secret = values.get(SECRET_FILE);
         if (id.isEmpty() != secret.isEmpty())
-            throw new ConfigException("set both " + ACCESS_KEY + " and " + SECRET_FILE + ", or none of them");
+            throw new ConfigException("set both " + ACCESS_KEY + " and " + SECRET_FILE + ", or neither");
         if (secret.isEmpty()) return new Access.Environment(values.get(MACHINE));
         try {
             return new Access.Key(

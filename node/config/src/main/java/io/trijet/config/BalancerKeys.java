@@ -9,26 +9,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Keys for a load balancer in front of the nodes. `docs/deploy.md` shows what for.
+/// Keys for a load balancer in front of the nodes. See `docs/deploy.md`.
 final class BalancerKeys {
     private static final int HIGHEST_PORT = 65_535;
 
     static final Key<String> PUBLIC_HOST = new Key<>(
             "public-host",
             "",
-            "name or IP address of a load balancer in front of all nodes; routes name it instead of the nodes",
+            "load balancer host that routes advertise instead of the nodes",
             BalancerKeys::host);
 
     static final Key<List<Integer>> PUBLIC_PORTS = new Key<>(
             "public-ports",
             "",
-            "its ports for the broker names, as 10911,11011; further ones are 100 above the one before; default: this node's ports",
+            "load balancer port per broker name (10911,11011), continued in steps of 100; default:" + " this node's ports",
             text -> items(text).map(Keys::port).toList());
 
     static final Key<List<AddressRange>> PROXY_PROTOCOL_FROM = new Key<>(
             "proxy-protocol-from",
             "",
-            "IP addresses or ranges of load balancers, whose connections must begin with the PROXY protocol's header",
+            "load balancer addresses or ranges that must send a PROXY protocol header",
             text -> items(text).map(BalancerKeys::range).toList());
 
     private BalancerKeys() {}
@@ -48,13 +48,13 @@ final class BalancerKeys {
         }
         if (own.size() < shards)
             throw new ConfigException(
-                    "public-host needs a port for each broker name, because clients tell brokers apart by it: set group-ports to free ports");
+                    "public-host needs a port for each broker name, because clients identify brokers by" + " port: set group-ports to free ports");
         var ports = new ArrayList<>(given.isEmpty() ? own : given);
         while (ports.size() < own.size() && ports.getLast() + ClientPorts.STEP <= HIGHEST_PORT)
             ports.add(ports.getLast() + ClientPorts.STEP);
         if (ports.contains(0) || Set.copyOf(ports).size() < Math.max(shards, ports.size()))
             throw new ConfigException(
-                    "public-ports needs a port of its own for each broker name, but they are " + ports);
+                    "public-ports needs a distinct port for each broker name, but has " + ports);
         return Optional.of(new PublicAddress(host, HostNames.ip(host), ports));
     }
 
@@ -62,13 +62,13 @@ final class BalancerKeys {
         var host = text.strip();
         if (host.matches("[0-9A-Fa-f]*(:[0-9A-Fa-f.]*){2,}")) return "[" + host + "]";
         if (host.matches("[A-Za-z0-9_.-]*|\\[[0-9A-Fa-f:.]+]") && !host.equals("0.0.0.0")) return host;
-        throw new IllegalArgumentException("expected one host name or IP address that clients reach, without a port");
+        throw new IllegalArgumentException("expected one host name or IP address that clients can reach, without a port");
     }
 
     private static AddressRange range(String text) {
         return AddressRange.of(text)
                 .orElseThrow(
-                        () -> new IllegalArgumentException("expected IP addresses or ranges, as 10.0.0.9,10.1.0.0/24"));
+                        () -> new IllegalArgumentException("expected IP addresses or ranges, such as 10.0.0.9,10.1.0.0/24"));
     }
 
     private static Stream<String> items(String text) {

@@ -7,9 +7,9 @@ import io.trijet.shard.config.SettingsReader;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// The configuration that a node began with, and what the cluster makes of it while it runs (`trijet config set`).
+/// A node's startup configuration, with the overrides that the cluster applies at runtime (`trijet config set`).
 ///
-/// Values are read as in the file, and refused with the same words.
+/// Values are parsed as in the file, and rejected with the same messages.
 public record ChangedConfiguration(Configuration started) implements SettingsReader {
     /// Every key's value and source, with these changes.
     public Configuration with(Changes changes) {

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Assigns the ports for clients: one for each shard, as RocketMQ has one for each broker name, and for each
-/// of them the port of RocketMQ's VIP channel, which the Dashboard uses by default.
+/// Assigns the client ports: one per shard, as RocketMQ has one per broker name, and for each the port of RocketMQ's
+/// VIP channel, which the Dashboard uses by default.
 ///
-/// `ofShards` is empty if all shards share the port of `broker-listen`. `spare` are for shards that the cluster
-/// gets later. `vip` has the numbers of the shards whose VIP port is not known to be used by another process.
+/// `ofShards` is empty if all shards share the port of `broker-listen`. `spare` ports are for shards added later. `vip`
+/// has the numbers of the shards whose VIP port is not known to be used by another process.
 record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
     /// Distance between the ports of two shards, unless `group-ports` says otherwise.
     static final int STEP = 100;
@@ -82,8 +82,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
     private static List<Integer> given(List<Integer> given, int first, int shards) throws ConfigException {
         if (given.isEmpty()) return List.of();
         if (given.size() < shards - 1)
-            throw new ConfigException("group-ports has " + given.size() + " ports for the " + (shards - 1)
-                    + " broker names after the first: name one for each, or none");
+            throw new ConfigException("group-ports has " + given.size() + " ports for the " + (shards - 1) + " broker names after the first: give one for each, or none");
         var all = new ArrayList<>(List.of(first));
         all.addAll(given.subList(0, shards - 1));
         return all;
@@ -94,20 +93,18 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         var all = new ArrayList<>(List.of(first));
         all.addAll(given);
         if (new HashSet<>(all).size() < all.size())
-            throw new ConfigException("group-ports names a port twice, or that of broker-listen: " + given);
+            throw new ConfigException("group-ports lists a port twice, or the port of broker-listen: " + given);
         checkVip(all, otherMembers);
     }
 
-    /// Older clients and the Dashboard go 2 ports below the one they are told, whether the node listens there
-    /// or not. If clients reach another broker name or member there, their messages and offsets go astray
-    /// without an error.
+    /// Older clients and the Dashboard connect 2 ports below the advertised one, whether the node listens there or
+    /// not. If they reach another shard or member there, their messages and offsets are misdirected without an
+    /// error.
     private static void checkVip(List<Integer> ports, Set<Integer> otherMembers) throws ConfigException {
         for (int port : ports.stream().skip(1).toList()) {
             for (int neighbour : new int[] {port - VIP_STEP, port + VIP_STEP}) {
                 if (!ports.contains(neighbour) && !otherMembers.contains(neighbour)) continue;
-                throw new ConfigException("group-ports has " + port + ", which is 2 from " + neighbour
-                        + " where clients reach another broker: those that use RocketMQ's VIP channel would mistake"
-                        + " one for the other. Choose ports that are not 2 apart, as group-ports = "
+                throw new ConfigException("group-ports has " + port + ", which is 2 away from another broker's port " + neighbour + ": clients that use RocketMQ's VIP channel would confuse them. Choose ports that are not" + " 2 apart, such as group-ports = "
                         + usual(ports.getFirst(), ports.size()).stream()
                                 .skip(1)
                                 .map(String::valueOf)

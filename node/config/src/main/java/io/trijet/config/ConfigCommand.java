@@ -10,18 +10,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet config convert`: from a configuration file of RocketMQ to one of a node.
+/// `trijet config convert`: converts a RocketMQ configuration file to a node's.
 @Command(name = "config", mixinStandardHelpOptions = true, description = "Works on configuration files.")
 public final class ConfigCommand {
     @Command(
             mixinStandardHelpOptions = true,
             description = {
-                "Writes a node's configuration file from a broker.conf or namesrv.conf of RocketMQ 4 or 5.",
+                "Converts a broker.conf or namesrv.conf of RocketMQ 4 or 5 to a node's configuration" + " file.",
                 "Lines that do not apply become comments with the reason; those that need a decision begin with"
                         + " '# To do:'."
             })
     int convert(
-            @Parameters(paramLabel = "FILE", description = "RocketMQ's file; it stays as it is.") Path file,
+            @Parameters(paramLabel = "FILE", description = "The RocketMQ file; it is not modified.") Path file,
             @Option(
                             names = {"-o", "--output"},
                             paramLabel = "NEW",
@@ -31,18 +31,18 @@ public final class ConfigCommand {
         var text = ConvertedFile.of(ConfigFile.text(file));
         if (text.indexOf(ConfigText.REPLACEMENT) >= 0)
             throw new ConfigException(
-                    file + " is not UTF-8: save it as UTF-8 first, as with 'iconv -f GBK -t UTF-8 OLD > NEW'");
+                    file + " is not UTF-8: convert it first, for example with 'iconv -f GBK -t UTF-8 OLD > NEW'");
         if (output.isEmpty()) {
             System.out.print(text);
         } else if (Files.exists(output.get())) {
-            throw new ConfigException(output.get() + " exists: name a new file");
+            throw new ConfigException(output.get() + " already exists: choose a new file name");
         } else {
             Files.writeString(output.get(), text);
         }
         long open = text.lines()
                 .filter(line -> line.startsWith(ConvertedFile.TO_DO))
                 .count();
-        if (open > 0) System.err.println("trijet: " + open + " lines need a decision: look for 'To do'");
+        if (open > 0) System.err.println("trijet: " + open + " lines need a decision: search for 'To do'");
         return 0;
     }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Map;
 
-/// Reads a configuration file, or refuses it by name.
+/// Reads a configuration file. Errors name the file.
 final class ConfigFile {
     private ConfigFile() {}
 
@@ -17,7 +17,7 @@ final class ConfigFile {
         try {
             return ConfigText.of(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
-            throw new ConfigException("there is no configuration file " + file, e);
+            throw new ConfigException("configuration file does not exist: " + file, e);
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException("configuration file " + file + " cannot be read: " + e.getMessage(), e);
         }

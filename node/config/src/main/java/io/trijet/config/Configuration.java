@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The value and source of every key. A flag wins over the environment, the environment over the file, the
-/// file over the default. Immutable; reports all problems at once.
+/// The value and source of every key. Flags override the environment, which overrides the file, which overrides the
+/// default. Immutable; reports all problems at once.
 public final class Configuration {
     /// Mark of keys that may change while a node runs, in the list of all keys.
     static final String LIVE = " [while running]";
@@ -22,7 +22,7 @@ public final class Configuration {
     private final Map<String, Entry> entries;
     private final List<String> notes;
 
-    /// A value as text and parsed; `source` tells where it was set.
+    /// A value as text and parsed; `source` is where it was set.
     private record Entry(Key<?> key, String text, String source, Object value) {}
 
     private Configuration(Map<String, Entry> entries, List<String> notes) {
@@ -90,7 +90,7 @@ public final class Configuration {
             entries.put(Keys.NODE.name(), read(Keys.NODE, found.get().getKey().name(), source));
         if (isReached) return;
         var member = found.get().getValue();
-        // The other members tell clients the same port.
+        // The other members advertise the same port to clients.
         var broker = new Address(member.host(), member.port() - 1);
         entries.put(Keys.BROKER_LISTEN.name(), read(Keys.BROKER_LISTEN, broker.toString(), source));
         if (!isDefault(entries, Keys.NAMESRV_LISTEN)) return;
@@ -136,8 +136,7 @@ public final class Configuration {
             if (text == null) continue;
             var translated = read(key, text, source + alias.name(), alias.translation());
             if (found != null && !found.text().equals(translated.text())) {
-                throw new ConfigException(found.source() + " says " + found.text() + " and " + translated.source()
-                        + " says " + translated.text() + ": both mean " + key.name() + ", keep one");
+                throw new ConfigException(found.source() + " says " + found.text() + " and " + translated.source() + " says " + translated.text() + ": both set " + key.name() + ", keep only one");
             }
             found = translated;
         }

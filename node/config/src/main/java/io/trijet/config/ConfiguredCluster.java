@@ -6,8 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Addresses of the cluster for commands that talk to it: found as the tools find them
-/// (`Connections`), without reading secrets.
+/// Cluster addresses for commands, resolved as the tools resolve them (`Connections`), without reading secrets.
 public final class ConfiguredCluster {
     private ConfiguredCluster() {}
 
@@ -19,7 +18,7 @@ public final class ConfiguredCluster {
         try {
             return Optional.of(ClusterAddresses.of(ConfigFile.read(file.get()), System.getenv()));
         } catch (IllegalArgumentException e) {
-            throw new ConfigException(file.get() + " does not tell where the cluster is: " + e.getMessage(), e);
+            throw new ConfigException(file.get() + " does not give a cluster address: " + e.getMessage(), e);
         }
     }
 }

@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// A node's configuration file, made from one of a RocketMQ broker or name server.
+/// A node's configuration file, converted from that of a RocketMQ broker or name server.
 ///
-/// Each line that applies is written with the node's own key, in its place. The others are comments with the reason;
+/// Each line that applies is rewritten in place with the node's own key. The others become comments with the reason;
 /// those that need a decision begin with `TO_DO`.
 final class ConvertedFile {
     static final String TO_DO = "# To do: ";
@@ -76,7 +76,7 @@ final class ConvertedFile {
         boolean isOfNameServer = name.equals("listenPort") && !isOfBroker();
         if (isOfNameServer) write(setting, Keys.NAMESRV_LISTEN, "0.0.0.0:" + setting.value());
         else if (name.equals("brokerRole") && old.containsKey("enableDLegerCommitLog"))
-            comment(setting, "enableDLegerCommitLog says the mode");
+            comment(setting, "enableDLegerCommitLog determines the mode");
         else if (isAlone(name, setting)) write(setting, key, "single");
         else translate(setting, key, name);
     }
@@ -112,7 +112,7 @@ final class ConvertedFile {
         var before = written.putIfAbsent(key.name(), value);
         if (before == null) lines.add(key.name() + " = " + quoted(value));
         else if (before.equals(value)) comment(setting, "said above");
-        else toDo(setting, key.name() + " is " + before + " above: keep one");
+        else toDo(setting, key.name() + " is already set to " + before + " above: keep only one");
     }
 
     /// Where the value itself has what would begin a comment.
@@ -134,11 +134,11 @@ final class ConvertedFile {
         var port = written.getOrDefault(Keys.LISTEN_PORT.name(), "10911");
         lines.add("");
         if (written.containsKey(Keys.BROKER_HOST.name())) {
-            lines.add("# As RocketMQ: at all addresses of this machine.");
+            lines.add("# Listen on all addresses of this machine, as RocketMQ does.");
             lines.add("broker-listen = 0.0.0.0:" + port);
             if (!written.containsKey(Keys.NAMESRV_LISTEN.name())) lines.add("namesrv-listen = 0.0.0.0:9876");
         } else {
-            lines.add("# Only programs on this machine reach the node. For others write its address:");
+            lines.add("# Only local programs can reach the node. For remote clients, set its address:");
             lines.add("# broker-listen = HOST:" + port);
             lines.add("# namesrv-listen = HOST:9876");
         }

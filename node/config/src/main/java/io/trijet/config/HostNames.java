@@ -21,8 +21,7 @@ final class HostNames {
             return new Address(text(InetAddress.getByName(host)), address.port());
         } catch (UnknownHostException e) {
             throw new ConfigException(
-                    source + ": this machine finds no IP address for the host '" + host
-                            + "': write the IP address, or add the name to DNS or /etc/hosts",
+                    source + ": cannot resolve the host '" + host + "': use its IP address, or add the name to DNS or /etc/hosts",
                     e);
         }
     }

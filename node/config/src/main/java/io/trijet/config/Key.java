@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// A configuration key: name, meaning, default in the notation of the file, and parser. `reader` throws
+/// A configuration key: name, description, default in the file's notation, and parser. `reader` throws
 /// `IllegalArgumentException` with the expected form.
 public final class Key<T> {
     private final String name;

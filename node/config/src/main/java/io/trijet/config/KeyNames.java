@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Maps names in a configuration to keys, in any letter case.
+/// Maps names in a configuration to keys, ignoring case.
 final class KeyNames {
     private final Map<String, String> known = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     /// Those that have an effect: what a mistyped name may have meant.
@@ -50,15 +50,14 @@ final class KeyNames {
             }
             var before = meant.put(name, each.getValue());
             if (before != null && !before.equals(each.getValue()))
-                problems.add(where + ": " + name + " is set twice, to '" + before + "' and to '" + each.getValue()
-                        + "': keep one");
+                problems.add(where + ": " + name + " is set twice, to '" + before + "' and to '" + each.getValue() + "': keep only one");
         }
         return meant;
     }
 
     /// What is said about a name that is none.
     String unknown(String name) {
-        if (name.startsWith("[")) return "'" + name + "' is a heading, and this file has none: delete the line";
+        if (name.startsWith("[")) return "'" + name + "' is a section header, which this format does not support: delete the line";
         return "unknown key '" + name + "'"
                 + NearestName.of(name, useful)
                         .map(near -> ", did you mean '" + near + "'?")

@@ -21,22 +21,22 @@ import java.util.stream.Stream;
 
 /// All keys of a node's configuration, in the order in which they are printed.
 ///
-/// RocketMQ's names for the same settings are accepted too; `RocketKeys` has its other ones.
+/// RocketMQ's names for the same settings are accepted too; `RocketKeys` handles its other keys.
 public final class Keys {
     private static final List<Key<?>> ALL = new ArrayList<>();
     private static final List<String> LOG_LEVELS = List.of("off", "error", "warn", "info", "debug", "trace", "all");
 
     public static final Key<String> CLUSTER =
-            key("cluster", "trijet", "name of the cluster", Keys::name).alias("brokerClusterName");
+            key("cluster", "trijet", "cluster name", Keys::name).alias("brokerClusterName");
     public static final Key<String> CLUSTER_ID = key(
             "cluster-id",
             "",
-            "id of the cluster, set when it is formed; empty: as in the data directory",
+            "id assigned when the cluster is formed; default: from the data directory",
             String::strip);
     public static final Key<NodeId> NODE = key(
             "node",
             "n0",
-            "this node; default: the member that has an address of this machine, else n0",
+            "this node's name; default: the member with a local address, else n0",
             text -> new NodeId(name(text)));
     public static final Key<ReplicationMode> MODE = key(
                     "mode", "single", "single, async, sync or raft (also: dledger)", Keys::mode)
@@ -45,48 +45,48 @@ public final class Keys {
     public static final Key<SequencedMap<NodeId, Address>> MEMBERS = key(
             "members",
             "",
-            "all nodes, each with the address that the others reach it at: n0@host:port,...",
+            "all nodes with their peer addresses: n0@host:port,...",
             Keys::members);
     public static final Key<SequencedMap<NodeId, Address>> BROKERS = key(
             "brokers",
             "",
-            "addresses at which clients reach the other nodes: n0@host:port,...; default: the member port less 1",
+            "other nodes' client addresses: n0@host:port,...; default: member port minus 1",
             Keys::members);
     /// Empty: the default of the mode.
     public static final Key<List<String>> GROUPS = key(
-                    "groups", "", "broker names of the cluster; default: " + ShardsByMode.TEXT, Keys::names)
+                    "groups", "", "broker names; default: " + ShardsByMode.TEXT, Keys::names)
             .alias("brokerName");
     public static final Key<Duration> HEARTBEAT = key(
             "heartbeat",
             "100ms",
-            "interval of heartbeats, 10ms to 500ms; a node is suspect after 3.5 missed ones, down after 8",
+            "heartbeat interval, 10ms to 500ms; a node is suspect after 3.5 intervals, down after 8",
             Units::duration);
     public static final Key<Duration> ELECTION_TIMEOUT_MIN = key(
             "election-timeout-min",
             "600ms",
-            "mode raft: shortest time that a follower waits for its leader, and a leader for its majority",
+            "raft: minimum time a follower waits for its leader, and a leader for its quorum",
             Units::duration);
     public static final Key<Duration> ELECTION_TIMEOUT_MAX = key(
             "election-timeout-max",
             "1200ms",
-            "mode raft: longest such time, at least 1.5 times the minimum; each one is random in between",
+            "raft: maximum of that random timeout; at least 1.5 times the minimum",
             Units::duration);
     public static final Key<FlushMode> FLUSH = key(
                     "flush",
                     "sync",
-                    "sync or async: whether a write counts after its fsync or before",
+                    "sync or async: whether a write counts after or before its fsync",
                     text -> choice(FlushMode.class, text))
             .alias("flushDiskType", Keys::flushOfType);
-    public static final Key<Path> DATA = key("data", "data", "directory of the log", text -> Path.of(required(text)))
+    public static final Key<Path> DATA = key("data", "data", "data directory", text -> Path.of(required(text)))
             .ofPath()
             .alias("storePathRootDir");
     public static final Key<Optional<Path>> SECRET_FILE = key(
-                    "secret-file", "", "file of mode 600 with the secret that all members share", Keys::path)
+                    "secret-file", "", "file (mode 600) with the members' shared secret", Keys::path)
             .ofPath();
     public static final Key<Address> BROKER_LISTEN = key(
             "broker-listen",
             "127.0.0.1:10911",
-            "where clients connect; default with members on several machines: this node's address there, its port less 1",
+            "client address; default on several machines: the member address, port minus 1",
             Address::parse);
     public static final Key<Integer> LISTEN_PORT = key(
                     "broker-port", "", "overrides the port of broker-listen", text -> text.isEmpty() ? -1 : port(text))
@@ -95,54 +95,52 @@ public final class Keys {
     public static final Key<Optional<List<Integer>>> GROUP_PORTS = key(
             "group-ports",
             "",
-            "where clients reach the broker names after the first, as 11011,11111; further ones are for names that"
-                    + " come later; default: 100 above the one before; none: all at broker-listen",
+            "client ports of further broker names, including future ones (11011,11111); default:" + " steps of 100; none: share broker-listen",
             Keys::ports);
     public static final Key<Boolean> VOTER_CHANGES = key(
             "voter-changes",
             "true",
-            "trijet node add, remove and replace may change the nodes of a cluster in mode raft",
+            "raft: allow trijet node add, remove and replace",
             BooleanWords::parse);
     public static final Key<Boolean> VIP_CHANNEL = key(
             "vip-channel",
             "true",
-            "also listen 2 ports below each client address, where RocketMQ's Dashboard connects",
+            "also listen 2 below each client port, for RocketMQ's Dashboard",
             BooleanWords::parse);
     public static final Key<Optional<Address>> NAMESRV_LISTEN = key(
-            "namesrv-listen", "127.0.0.1:9876", "name server address for clients; none: no name server", Keys::address);
+            "namesrv-listen", "127.0.0.1:9876", "name server address, or none", Keys::address);
     /// Empty: the default port, if it is free.
     public static final Key<String> GRPC_LISTEN = key(
             "grpc-listen",
             "",
-            "where clients of version 5 (gRPC) connect; default: port 8081 of broker-listen's host, if it is free;"
-                    + " none: nowhere",
+            "gRPC (version 5) client address, or none; default: broker-listen's host, port 8081 if" + " free",
             Keys::grpc);
     public static final Key<Optional<Address>> MEMBER_LISTEN =
-            key("member-listen", "", "where members connect; default: this node's address in members", Keys::address);
+            key("member-listen", "", "peer address; default: this node's entry in members", Keys::address);
     public static final Key<Optional<Address>> MEMBER_ADDRESS = key(
             "member-address",
             "",
-            "where the others reach this node if members does not name it: it waits until trijet node add does",
+            "peer address of a node not in members, which waits for trijet node add",
             Keys::address);
     public static final Key<Joining> JOIN = key(
             "join",
             "manual",
-            "auto: a new node that members does not name asks them to take it in, as trijet node add does",
+            "auto: a node not in members joins without trijet node add",
             text -> choice(Joining.class, text));
     public static final Key<Address> HTTP_LISTEN =
             key("http-listen", "127.0.0.1:8071", "control API, health and metrics", Address::parse);
     public static final Key<Optional<Address>> HEALTH_LISTEN = key(
             "health-listen",
             "",
-            "where probes get the status codes of /health/live and /health/ready without a user or TLS; empty: nowhere",
+            "extra address for the status codes of /health/live and /health/ready, without" + " authentication or TLS",
             Keys::address);
     public static final Key<String> BROKER_HOST = key(
-                    "broker-host", "", "host told to clients; default: the host of broker-listen", String::strip)
+                    "broker-host", "", "host advertised to clients; default: broker-listen's host", String::strip)
             .alias("brokerIP1");
     public static final Key<Long> SEGMENT_SIZE = key(
                     "segment-size",
                     "1GiB",
-                    "size of a segment of the log, equal on all members, fixed when formatted",
+                    "log segment size; equal on all members, fixed at formatting",
                     Units::bytes)
             .alias("mappedFileSizeCommitLog")
             .alias("mapedFileSizeCommitLog");
@@ -153,149 +151,148 @@ public final class Keys {
     public static final Key<Long> RETENTION_SIZE = key(
                     "retention-size",
                     "1024TiB",
-                    "size of the log above which the oldest messages are deleted",
+                    "log size above which the oldest messages are deleted",
                     Units::bytes)
             .live();
     public static final Key<Long> COPY_BYTES_PER_SECOND = key(
             "copy-bytes-per-second",
             "32MiB",
-            "speed at which new and replaced replicas get the log while messages are sent, at least twice as fast as"
-                    + " those come; 0: as fast as it goes",
+            "catch-up throttle for new replicas under traffic, raised to twice the write rate if" + " lower; 0: unlimited",
             Units::bytes);
     public static final Key<Long> SCRUB_BYTES_PER_SECOND = key(
             "scrub-bytes-per-second",
             "8MiB",
-            "speed at which the log and the kept files are checked for damage in the background; 0: off",
+            "rate of background corruption checks of the log and kept files; 0: off",
             Units::bytes);
     public static final Key<Duration> SCRUB_EVERY = key(
-            "scrub-every", "24h", "pause between two checks of the whole log, and of all kept files", Units::duration);
+            "scrub-every", "24h", "pause between complete scrubs", Units::duration);
     public static final Key<Long> CACHE_BYTES = key(
             "cache-bytes",
             "256MiB",
-            "how much of a log's end stays in the page cache; older messages are read from the disk",
+            "how much of a log's tail stays in the page cache",
             Units::bytes);
     public static final Key<Long> DIVERGED_BYTES = key(
             "diverged-bytes",
             "4GiB",
-            "total size of the cut tails kept in diverged/; the oldest are deleted first",
+            "maximum size of truncated tails in diverged/; the oldest are deleted first",
             Units::bytes);
     public static final Key<Integer> DIVERGED_COUNT =
-            key("diverged-count", "100", "how many cut tails are kept in diverged/, at least 1", Integer::valueOf);
+            key("diverged-count", "100", "maximum number of these tails, at least 1", Integer::valueOf);
     public static final Key<DelayLevels> MESSAGE_DELAY_LEVEL = key(
                     "message-delay-level",
                     "",
-                    "delays that messages name by number, and retries wait from the third on; default: "
+                    "delay levels; retries start at the third; default: "
                             + DelayLevels.DEFAULT,
                     text -> text.isBlank() ? DelayLevels.DEFAULT : DelayLevels.parse(text))
             .alias("messageDelayLevel");
     public static final Key<Duration> MAX_DELAY = key(
-                    "max-delay", "72h", "how far ahead a message may name its own time", Units::duration)
+                    "max-delay", "72h", "maximum delay of a timed message", Units::duration)
             .alias("timerMaxDelaySec", seconds -> seconds + "s")
             .live();
     public static final Key<Boolean> RECALL_MESSAGES = key(
                     "recall-messages",
                     "true",
-                    "a producer may take back a message that waits for its time",
+                    "let producers recall pending delayed messages",
                     BooleanWords::parse)
             .alias("recallMessageEnable")
             .live();
     public static final Key<Optional<Duration>> RETRY_DELAY = key(
                     "retry-delay",
                     "",
-                    "how long after a consumer failed with a message it gets it again; default: longer each time, by level",
+                    "fixed delay before a failed message is retried; default: backoff by delay level",
                     text -> text.isBlank() ? Optional.<Duration>empty() : Optional.of(Units.duration(text)))
             .live();
     public static final Key<Duration> TRANSACTION_TIMEOUT = key(
                     "transaction-timeout",
                     "6s",
-                    "time after which a producer is asked for the outcome of an undecided transaction",
+                    "time until the first check of an undecided transaction",
                     Units::duration)
             .alias("transactionTimeOut", millis -> millis + "ms")
             .live();
     public static final Key<Duration> TRANSACTION_CHECK_INTERVAL = key(
-                    "transaction-check-interval", "30s", "interval of further such questions", Units::duration)
+                    "transaction-check-interval", "30s", "interval between checks", Units::duration)
             .alias("transactionCheckInterval", millis -> millis + "ms")
             .live();
     public static final Key<Integer> TRANSACTION_CHECK_MAX = key(
                     "transaction-check-max",
                     "15",
-                    "number of such questions; then the message goes to TRANS_CHECK_MAX_TIME_TOPIC",
+                    "checks before the message moves to TRANS_CHECK_MAX_TIME_TOPIC",
                     Integer::valueOf)
             .alias("transactionCheckMax")
             .live();
     public static final Key<Duration> SLAVE_TIMEOUT = key(
                     "slave-timeout",
                     "2500ms",
-                    "how long a send waits for a replica in mode sync, at most 5s",
+                    "mode sync: how long a send waits for a replica, at most 5s",
                     Units::duration)
             .alias("syncFlushTimeout", millis -> millis + "ms")
             .alias("slaveTimeout", millis -> millis + "ms");
     public static final Key<Duration> REPAIR_AFTER = key(
                     "repair-after",
                     "30m",
-                    "a node that is away for so long has its copies made again on others, if not all have all; 0s: never",
+                    "downtime after which a node's replicas are recreated elsewhere; 0s: never",
                     Units::duration)
             .live();
     public static final Key<Duration> BALANCE_AFTER = key(
                     "balance-after",
                     "10m",
-                    "when disks are unevenly used for so long, a copy moves, if not all have all; 0s: never",
+                    "how long disk usage stays uneven before a replica moves; 0s: never",
                     Units::duration)
             .live();
     public static final Key<Duration> ADD_BROKER_NAMES_AFTER = key(
                     "add-broker-names-after",
                     "30s",
-                    "so long after nodes were added the cluster gets a broker name for each, if not all have all; 0s: never",
+                    "delay until each added node gets a new broker name; 0s: never",
                     Units::duration)
             .live();
     public static final Key<Boolean> AUTO_CREATE_TOPICS = key(
-                    "auto-create-topics", "true", "a send creates its topic", BooleanWords::parse)
+                    "auto-create-topics", "true", "create topics on first send", BooleanWords::parse)
             .alias("autoCreateTopicEnable")
             .live();
     public static final Key<Boolean> AUTO_CREATE_GROUPS = key(
-                    "auto-create-groups", "true", "a consumer creates its group", BooleanWords::parse)
+                    "auto-create-groups", "true", "create consumer groups on first use", BooleanWords::parse)
             .alias("autoCreateSubscriptionGroup")
             .live();
     public static final Key<Integer> TOPIC_QUEUES = key(
-                    "topic-queues", "8", "queues of a topic created by a send, at most", Integer::valueOf)
+                    "topic-queues", "8", "maximum queues of an auto-created topic", Integer::valueOf)
             .alias("defaultTopicQueueNums")
             .live();
     public static final Key<Long> MAX_MESSAGE =
-            key("max-message", "4MiB", "longest message body", Units::bytes).alias("maxMessageSize");
+            key("max-message", "4MiB", "maximum body size", Units::bytes).alias("maxMessageSize");
     public static final Key<Integer> MAX_CONNECTIONS =
-            key("max-connections", "10000", "client connections open at once", Integer::valueOf);
+            key("max-connections", "10000", "maximum client connections", Integer::valueOf);
     public static final Key<Integer> FILES_KEPT = key(
-            "files-kept", "512", "open files (of ulimit -n) that are reserved for the node itself", Integer::valueOf);
-    public static final Key<Long> FRAME_LIMIT = key("frame-limit", "16MiB", "longest frame of a client", Units::bytes);
+            "files-kept", "512", "file descriptors (ulimit -n) reserved for the node", Integer::valueOf);
+    public static final Key<Long> FRAME_LIMIT = key("frame-limit", "16MiB", "maximum client frame size", Units::bytes);
     public static final Key<Long> UNFINISHED_LIMIT =
-            key("unfinished-limit", "64MiB", "memory for incomplete frames of all clients", Units::bytes);
+            key("unfinished-limit", "64MiB", "memory for incomplete client frames", Units::bytes);
     public static final Key<Duration> FRAME_DEADLINE =
-            key("frame-deadline", "30s", "longest time from a frame's first byte to its last", Units::duration);
+            key("frame-deadline", "30s", "timeout for receiving one frame", Units::duration);
     public static final Key<Duration> IDLE_TIMEOUT = key(
-                    "idle-timeout", "120s", "a client connection without traffic is closed", Units::duration)
+                    "idle-timeout", "120s", "timeout for idle client connections", Units::duration)
             .alias("serverChannelMaxIdleTimeSeconds", seconds -> seconds + "s");
     public static final Key<Long> OUTBOUND_PAUSE =
-            key("outbound-pause", "4MiB", "bytes waiting for one client, above which its requests wait", Units::bytes);
+            key("outbound-pause", "4MiB", "unsent bytes per client above which its requests pause", Units::bytes);
     public static final Key<Long> OUTBOUND_LIMIT =
-            key("outbound-limit", "64MiB", "bytes waiting for one client, above which it is closed", Units::bytes);
+            key("outbound-limit", "64MiB", "unsent bytes per client above which it is disconnected", Units::bytes);
     public static final Key<Long> OUTBOUND_TOTAL = key(
             "outbound-total",
             "64MiB",
-            "bytes waiting for all clients of an event loop, above which requests of slow readers wait",
+            "unsent bytes per event loop above which slow readers' requests pause",
             Units::bytes);
     public static final Key<Duration> STALLED_TIMEOUT =
-            key("stalled-timeout", "60s", "a client that does not read its answers is closed", Units::duration);
+            key("stalled-timeout", "60s", "timeout for clients that do not read responses", Units::duration);
     public static final Key<String> LOG_LEVEL = key(
-                    "log-level", "info", "how much is logged: error, warn, info, debug or trace", Keys::logLevel)
+                    "log-level", "info", "error, warn, info, debug or trace", Keys::logLevel)
             .live();
     public static final Key<LogFormat> LOG_FORMAT = key(
             "log-format",
             "text",
-            "text or json: how lines of the log and of audit-file are written",
+            "text or json; also applies to audit-file",
             text -> choice(LogFormat.class, text));
     public static final Key<Integer> LOOPS = key("loops", "1", "event loops", Integer::valueOf);
     public static final Key<Integer> LANE_LIMIT =
-            key("lane-limit", "10000", "requests from other loops that may wait for a broker name", Integer::valueOf);
+            key("lane-limit", "10000", "requests from other loops queued per broker name", Integer::valueOf);
 
     private Keys() {}
 
@@ -372,13 +369,13 @@ public final class Keys {
             case "SYNC_MASTER" -> "sync";
             default ->
                 throw new IllegalArgumentException(
-                        "expected ASYNC_MASTER or SYNC_MASTER: set mode, and every node finds its role itself");
+                        "expected ASYNC_MASTER or SYNC_MASTER: set mode, and each node determines its own role");
         };
     }
 
     private static String modeOfDLedger(String enabled) {
         if (BooleanWords.parse(enabled)) return "raft";
-        throw new IllegalArgumentException("leave it away, and set mode to single, async or sync");
+        throw new IllegalArgumentException("remove it, and set mode to single, async or sync");
     }
 
     private static String flushOfType(String type) {
@@ -423,7 +420,7 @@ public final class Keys {
             if (at <= 0) throw new IllegalArgumentException("expected node@host:port,..., was '" + entry + "'");
             var node = new NodeId(name(entry.substring(0, at)));
             var before = members.put(node, Address.parse(entry.substring(at + 1).strip()));
-            if (before != null) throw new IllegalArgumentException("node " + node + " is named twice");
+            if (before != null) throw new IllegalArgumentException("node " + node + " is listed twice");
         }
         return members;
     }

@@ -12,7 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/// Keys for the limits that appear in refusals, most of them from the table `Limit`. `docs/limits.md` explains them.
+/// Keys for the limits that error messages name, most of them from the table `Limit`. `docs/limits.md` explains them.
 final class LimitKeys {
     /// Limits of what waits, which the parts of a node that keep it are made with.
     private static final Set<Limit> READ_AT_START = EnumSet.of(
@@ -35,7 +35,7 @@ final class LimitKeys {
     static final Key<Long> CHECKPOINT_BYTES = new Key<>(
             "checkpoint-bytes",
             Units.BYTES.format(ReplicationConfig.Limits.defaults().checkpointBytes()),
-            "largest snapshot of the broker state that a replica accepts, below 2GiB",
+            "largest state snapshot a replica accepts, below 2GiB",
             Units::bytes);
 
     /// In the life of no cluster.

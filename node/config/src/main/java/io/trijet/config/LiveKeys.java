@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The keys that may change while a node runs, as operators write them. Pure.
+/// The keys that may change at runtime, as operators write them. Pure.
 ///
-/// Names and values are those of the configuration file, with RocketMQ's for the same, and are refused with its
-/// words.
+/// Names, RocketMQ aliases, values and error messages are those of the configuration file.
 final class LiveKeys {
     private LiveKeys() {}
 
@@ -46,6 +45,6 @@ final class LiveKeys {
     }
 
     private static String needsRestart(Key<?> key) {
-        return key + " is read when a node starts: write it into the node's configuration file and restart the node";
+        return key + " is read only at startup: set it in the node's configuration file and restart the node";
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.config;
 
-/// How log lines are written.
+/// The format of log lines.
 public enum LogFormat {
     TEXT,
     JSON

@@ -13,43 +13,42 @@ import java.util.List;
 import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Keys for people who log in at an OpenID Connect provider.
+/// Keys for login through an OpenID Connect provider.
 final class LoginKeys {
     private static final int KEY_BYTES = 32;
 
     static final Key<String> ISSUER = new Key<>(
             "oidc-issuer",
             "",
-            "OpenID Connect provider at which people log in to the console, as https://login.example.com/realms/main",
+            "OpenID Connect provider for console login (https://login.example.com/realms/main)",
             String::strip);
     static final Key<String> CLIENT_ID =
-            new Key<>("oidc-client-id", "trijet", "what the provider calls this cluster", String::strip);
+            new Key<>("oidc-client-id", "trijet", "client id at the provider", String::strip);
     static final Key<Optional<Path>> CLIENT_SECRET = new Key<>(
                     "oidc-client-secret-file",
                     "",
-                    "file of mode 600 with the secret that the provider gave this cluster; empty: it wants none",
+                    "file (mode 600) with the client secret, if any",
                     Keys::path)
             .ofPath();
     static final Key<List<String>> SCOPES = new Key<>(
             "oidc-scopes",
             "openid,profile,email",
-            "scopes that a log-in requests; Okta and Dex also need groups",
+            "scopes requested at login; Okta and Dex also need groups",
             LoginKeys::scopes);
     static final Key<String> ROLES = new Key<>(
             "oidc-roles-claim",
             "groups",
-            "claim of the provider's tokens with a person's roles, as groups or realm_access.roles",
+            "token claim with the roles, such as realm_access.roles",
             String::strip);
     static final Key<RoleMapping> ROLE_MAPPING = new Key<>(
             "oidc-role-mapping",
             "",
-            "roles for the values of that claim, as Domain Admins -> operators; org:team -> developers,readers;"
-                    + " empty: each value is the name of a role",
+            "roles per claim value (Domain Admins -> operators; org:team -> developers,readers);" + " default: values are role names",
             RoleMapping::parse);
     static final Key<Optional<Path>> TRUST = new Key<>(
                     "oidc-trust",
                     "",
-                    "PEM file with the issuers of the provider's certificate; empty: the public ones",
+                    "PEM file with the provider's CAs; default: public CAs",
                     Keys::path)
             .ofPath();
 
@@ -76,7 +75,7 @@ final class LoginKeys {
         var issuer = values.get(ISSUER);
         if (issuer.isEmpty()) return Optional.empty();
         if (values.get(CLIENT_ID).isEmpty())
-            throw new ConfigException(CLIENT_ID + " is empty: give the id that the provider has for this cluster");
+            throw new ConfigException(CLIENT_ID + " is empty: set it to this cluster's client id at the provider");
         var trust = values.get(TRUST);
         var clientSecret = values.get(CLIENT_SECRET);
         try {
@@ -99,7 +98,7 @@ final class LoginKeys {
                                     .orElseGet(LoginKeys::random),
                             "HmacSHA256")));
         } catch (IOException e) {
-            throw new ConfigException("people cannot log in: " + e.getMessage(), e);
+            throw new ConfigException("OpenID Connect login cannot be used: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(ISSUER + " is '" + issuer + "': " + e.getMessage(), e);
         }

@@ -9,11 +9,11 @@ import java.util.Optional;
 import javax.crypto.SecretKey;
 import javax.net.ssl.SSLContext;
 
-/// The OpenID Connect provider at which people log in, and what it calls this cluster.
+/// The OpenID Connect provider for login, and this cluster's client registration there.
 ///
-/// `scopes` include `openid`. `rolesClaim` is the claim of its tokens with a person's groups, which `roleMapping` turns
-/// into roles. `tls` is set where the provider's certificate is not from a public issuer. `key` seals what browsers
-/// keep: nodes that have the same one know each other's people.
+/// `scopes` include `openid`. `rolesClaim` is the token claim with a user's groups, which `roleMapping` maps to roles.
+/// `tls` is set if the provider's certificate is not from a public CA. `key` seals what browsers store: nodes with the
+/// same key accept each other's logins.
 public record LoginSettings(
         URI issuer,
         String clientId,

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 
-/// Finds the member of a configuration that runs on this machine: the only one whose address the machine has.
-/// Empty if members are on loopback.
+/// Finds the configured member that runs on this machine: the only one with a local address. Empty if the members are
+/// on loopback.
 final class OwnMember {
     private OwnMember() {}
 

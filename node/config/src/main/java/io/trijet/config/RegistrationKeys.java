@@ -15,33 +15,33 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/// Keys for registering with name servers of Apache RocketMQ, and for its brokers that register here. `docs/migrate.md`
-/// shows what for.
+/// Keys for registering with Apache RocketMQ's name servers, and for RocketMQ brokers that register here. See
+/// `docs/migrate.md`.
 final class RegistrationKeys {
-    private static final String HINT = "register-with-trust = FILE names its issuer";
+    private static final String HINT = "set register-with-trust = FILE to its CA";
 
     static final Key<List<Address>> NAME_SERVERS = new Key<>(
             "register-with",
             "",
-            "name servers of Apache RocketMQ that are told of this cluster's broker names, as host:9876;host:9876",
+            "RocketMQ name servers to register the broker names with: host:9876;host:9876",
             RegistrationKeys::addresses);
     static final Key<Optional<Path>> USER_FILE = new Key<>(
                     "register-with-user-file",
                     "",
-                    "file of mode 600 with accessKey and secretKey, for name servers that ask for a user",
+                    "file (mode 600) with accessKey and secretKey for these name servers",
                     Keys::path)
             .ofPath();
     static final Key<Optional<Path>> TRUST = new Key<>(
                     "register-with-trust",
                     "",
-                    "PEM file with the issuers of these name servers' certificates: they are spoken to in TLS",
+                    "PEM file with these name servers' CAs; enables TLS",
                     Keys::path)
             .ofPath();
 
     static final Key<Boolean> FOREIGN_BROKERS = new Key<>(
             "foreign-brokers",
             "false",
-            "brokers of Apache RocketMQ may register with this node's name server, so that its clients find them",
+            "let RocketMQ brokers register with this node's name server",
             BooleanWords::parse);
 
     private RegistrationKeys() {}
@@ -56,8 +56,7 @@ final class RegistrationKeys {
         if (nameServers.isEmpty()) return RegistrationSettings.NONE;
         if (shareAddress)
             throw new ConfigException(
-                    "register-with needs an address for each broker name, because name servers tell brokers"
-                            + " apart by it: set group-ports to free ports");
+                    "register-with needs an address for each broker name, because name servers identify" + " brokers by address: set group-ports to free ports");
         var identity = new CallerIdentity(user(values.get(USER_FILE)), tls(values.get(TRUST)), HINT);
         return new RegistrationSettings(nameServers, identity);
     }

@@ -5,7 +5,7 @@ import io.trijet.api.remoting.CallerIdentity;
 import io.trijet.environment.Address;
 import java.util.List;
 
-/// The name servers of other clusters that are told of this one's broker names, and who tells them.
+/// The name servers of other clusters with which this cluster registers its shards, and the identity that it uses.
 public record RegistrationSettings(List<Address> nameServers, CallerIdentity identity) {
     public static final RegistrationSettings NONE = new RegistrationSettings(List.of(), CallerIdentity.ANONYMOUS);
 

@@ -5,20 +5,20 @@ import io.trijet.protocol.access.AddressRange;
 import java.time.Duration;
 import java.util.List;
 
-/// Limits for client connections. Each closes or slows only the connection that reaches it.
+/// Limits for client connections. Each closes or throttles only the connection that reaches it.
 ///
 /// - `connections`: maximum number; a further one is closed at once.
-/// - `filesKept`: open files that are reserved for the node itself, because a log that cannot open its next
-///   file ends the node.
-/// - `frameBytes`: the longest frame, its length field included.
+/// - `filesKept`: file descriptors reserved for the node itself, because the node exits if a log cannot open its next
+///   file.
+/// - `frameBytes`: maximum frame size, including the length field.
 /// - `unfinishedBytes`: total memory of incomplete frames of a loop's connections.
 /// - `frameDeadline`: maximum time from a frame's first byte to its last.
-/// - `idle`: a connection without traffic for so long is closed.
-/// - `pauseBytes`: if more waits for a client, its requests are not read until it has read its answers.
-/// - `outboundBytes`: if more waits for a client, it is closed.
-/// - `totalOutboundBytes`: if more waits for all clients of a loop together, requests of clients with more
-///   than `FAIR_BYTES` waiting are not read.
-/// - `stalled`: a client that reads nothing for so long while answers wait is closed.
+/// - `idle`: a connection without traffic for this long is closed.
+/// - `pauseBytes`: above this many unsent bytes, a client's requests are not read until it has read its responses.
+/// - `outboundBytes`: above this many unsent bytes, a client is disconnected.
+/// - `totalOutboundBytes`: above this many unsent bytes for all clients of a loop, requests are not read from clients
+///   with more than `FAIR_BYTES` unsent.
+/// - `stalled`: a client that reads nothing for this long while responses are pending is disconnected.
 /// - `proxies`: a connection from one of these addresses must begin with the header of the PROXY protocol.
 public record RemotingLimits(
         int connections,

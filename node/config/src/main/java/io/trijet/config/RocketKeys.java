@@ -15,7 +15,7 @@ import java.util.function.Function;
 /// Table of the configuration keys of RocketMQ's brokers and name servers, 4 and 5, that have no counterpart here.
 final class RocketKeys {
     private static final String IGNORED_KEYS = "ignored-rocketmq-keys.txt";
-    private static final Answer NOT_NEEDED = new Answer.Ignored("this is so without it");
+    private static final Answer NOT_NEEDED = new Answer.Ignored("a node already behaves this way");
     /// The answers by key; each sees the value.
     private static final Map<String, Function<String, Answer>> ANSWERS = answers();
 
@@ -54,7 +54,7 @@ final class RocketKeys {
         return answers;
     }
 
-    /// Reads a reason with a colon at its end, then lines of keys with blanks before them.
+    /// Parses a reason that ends in a colon, followed by indented lines of keys.
     private static Map<String, Answer> ignored() {
         var ignored = new LinkedHashMap<String, Answer>();
         try (var stream = Objects.requireNonNull(RocketKeys.class.getResourceAsStream(IGNORED_KEYS), IGNORED_KEYS)) {
@@ -75,7 +75,7 @@ final class RocketKeys {
         answers.put(
                 "dLegerPeers",
                 peers -> new Answer.Replaced(
-                        "members", members(peers), ", and brokers = where clients reach these nodes"));
+                        "members", members(peers), ", and set brokers to these nodes' client addresses"));
         answers.put("dLegerSelfId", node -> new Answer.Replaced("node", node, ""));
         answers.put("dLegerGroup", group -> new Answer.Replaced("brokerName", group, ""));
         answers.put("bindAddress", host -> new Answer.Replaced("broker-listen", host + ":10911", ""));
@@ -83,7 +83,7 @@ final class RocketKeys {
                 answers,
                 List.of("haMasterAddress"),
                 "",
-                "write members = all nodes with their addresses instead, the same on each");
+                "set members to all nodes with their addresses instead, identically on every node");
         refuse(
                 answers,
                 List.of(
@@ -97,7 +97,7 @@ final class RocketKeys {
                         "storePathBrokerIdentity",
                         "readOnlyCommitLogStorePaths"),
                 "",
-                "all that a node keeps lies below storePathRootDir (data): leave this key away");
+                "a node stores all its data under storePathRootDir (data): remove this key");
         refuse(
                 answers,
                 List.of(
@@ -109,8 +109,8 @@ final class RocketKeys {
                         "controllerDLegerSelfId",
                         "controllerStorePath"),
                 "false",
-                "the nodes elect their leader themselves: write mode = raft instead");
-        refuse(answers, List.of("inBrokerContainer"), "false", "start a node for each broker: leave this key away");
+                "the nodes elect their own leader: set mode = raft instead");
+        refuse(answers, List.of("inBrokerContainer"), "false", "start one node per broker: remove this key");
     }
 
     private static void addBehaviour(Map<String, Function<String, Answer>> answers) {
@@ -118,55 +118,52 @@ final class RocketKeys {
                 answers,
                 List.of("inSyncReplicas", "minInSyncReplicas", "totalReplicas"),
                 "1",
-                "the mode says how many copies an acknowledged message has: two in sync, a majority of members in raft");
+                "the mode determines how many replicas hold an acknowledged message: two in sync, a" + " majority in raft");
         refuse(
                 answers,
                 List.of("allAckInSyncStateSet"),
                 "false",
-                "an acknowledged message is on a majority of members in mode raft: leave this key away");
+                "in mode raft, an acknowledged message is on a majority of replicas: remove this key");
         refuse(
                 answers,
                 List.of("tls.server.keyPassword"),
                 "",
-                "write the password into a file of its own, and name that in tls-key-password-file");
-        refuse(answers, List.of("tls.config.file"), "", "write the lines of that file into this one");
+                "put the password in a separate file, and set tls-key-password-file to it");
+        refuse(answers, List.of("tls.config.file"), "", "copy the lines of that file into this one");
         refuse(
                 answers,
                 List.of("aclEnable", "enableAcl", "migrateAuthFromV1Enabled"),
                 "false",
-                "plain_acl.yml of RocketMQ 4 is not read: write authentication = enforcing, and make users"
-                        + " with createUser and createAcl");
+                "RocketMQ 4's plain_acl.yml is not read: set authentication = enforcing, and create" + " users with createUser and createAcl");
         refuse(
                 answers,
                 List.of("initAuthenticationUser"),
                 "",
-                "write first-user-file = the path of a file of mode 600 with the lines"
-                        + " 'accessKey: name' and 'secretKey: secret'");
+                "set first-user-file to a file of mode 600 with the lines 'accessKey: name' and" + " 'secretKey: secret'");
         refuse(
                 answers,
                 List.of("rejectTransactionMessage"),
                 "false",
-                "transactional messages are taken: give topics that are not for them the attribute message.type = NORMAL,"
-                        + " and leave this key away");
+                "transactional messages are accepted: to reject them on a topic, give it the attribute" + " message.type = NORMAL, and remove this key");
         refuse(
                 answers,
                 List.of("rejectPullConsumerEnable"),
                 "false",
-                "pull consumers are served as others are: leave this key away");
+                "pull consumers are always served: remove this key");
         refuse(
                 answers,
                 List.of("brokerPermission"),
                 "6",
-                "mqadmin wipeWritePerm closes a broker to producers: leave this key away");
-        refuse(answers, List.of("messageStorePlugIn"), "", "there are no plug-ins: leave this key away");
+                "use mqadmin wipeWritePerm to close a broker to producers, and remove this key");
+        refuse(answers, List.of("messageStorePlugIn"), "", "plug-ins are not supported: remove this key");
         refuse(
                 answers,
                 List.of("filterServerNums"),
                 "0",
-                "there are no filter servers: consumers filter by tags or SQL");
+                "filter servers are not supported: consumers filter by tags or SQL");
     }
 
-    /// Refuses any value but the one that asks for nothing.
+    /// Rejects any value except the one that disables the feature.
     private static void refuse(
             Map<String, Function<String, Answer>> answers, List<String> names, String harmless, String advice) {
         var refused = new Answer.Refused(advice);

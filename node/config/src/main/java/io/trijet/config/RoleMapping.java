@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// The cluster's roles for the groups of an OpenID Connect provider (`oidc-role-mapping`).
+/// Maps the groups of an OpenID Connect provider to the cluster's roles (`oidc-role-mapping`).
 ///
-/// Without entries a group gives the role of the same name. With entries only the listed groups give roles, because
-/// at many providers anybody may create a group. The notation uses `->` and `;`, since the names of LDAP groups
-/// contain `=` and `,`.
+/// Without entries, a group grants the role of the same name. With entries, only the listed groups grant roles, because
+/// many providers let anyone create a group. The notation uses `->` and `;`, since LDAP group names contain `=` and
+/// `,`.
 public record RoleMapping(Map<String, List<String>> rolesByGroup) {
     private static final String FORM = "GROUP -> ROLE,ROLE; GROUP -> ROLE";
     /// Printable ASCII without space and colon, as in `trijet acl`.
@@ -39,7 +39,7 @@ public record RoleMapping(Map<String, List<String>> rolesByGroup) {
     private static String checkedRole(String role) {
         if (ROLE.matcher(role).matches()) return role;
         throw new IllegalArgumentException(
-                "expected " + FORM + ", and '" + role + "' is not a role: its name is ASCII without space or colon");
+                "expected " + FORM + ", but '" + role + "' is not a valid role name: use ASCII without spaces or colons");
     }
 
     /// Keycloak writes groups as paths: `/operators`.

@@ -24,10 +24,9 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The checked configuration of one node, divided into what each part needs.
+/// The validated configuration of one node, divided by component.
 ///
-/// `members` keep the order in which they were written: it numbers the nodes, and the first one leads a new
-/// cluster.
+/// `members` keep their configured order: it numbers the nodes, and the first one leads a new cluster.
 public record ServerConfig(
         NodeConfig node,
         MemberAddresses memberAddresses,
@@ -110,8 +109,7 @@ public record ServerConfig(
         var self = values.get(Keys.NODE);
         if (members.size() > NodeConfig.MAX_FORMED)
             throw new ConfigException(
-                    "members names " + members.size() + " nodes, and a cluster is formed with at most "
-                            + NodeConfig.MAX_FORMED + ": name any so many, the others are known once they have joined");
+                    "members lists " + members.size() + " nodes, but a cluster is formed with at most " + NodeConfig.MAX_FORMED + ": list any that many; the others are known once they have joined");
         if (members.containsKey(self)) return members;
         if (!members.isEmpty()) {
             var coming = new LinkedHashMap<>(members);
@@ -119,9 +117,7 @@ public record ServerConfig(
             return coming;
         }
         if (values.get(Keys.MODE) != ReplicationMode.SINGLE) {
-            throw new ConfigException("mode " + values.get(Keys.MODE)
-                    + " needs members = n0@host:port,n1@host:port,... (the mode comes from "
-                    + values.source(Keys.MODE) + "; a node alone has mode single)");
+            throw new ConfigException("mode " + values.get(Keys.MODE) + " needs members = n0@host:port,n1@host:port,... (the mode comes from " + values.source(Keys.MODE) + "; a standalone node uses mode single)");
         }
         var alone = new LinkedHashMap<NodeId, Address>();
         alone.put(self, values.get(Keys.MEMBER_LISTEN).orElse(new Address("127.0.0.1", DEFAULT_MEMBER_PORT)));
@@ -136,15 +132,13 @@ public record ServerConfig(
     }
 
     private static ConfigException stranger(Configuration values) {
-        return new ConfigException("node " + values.get(Keys.NODE) + " (" + values.source(Keys.NODE)
-                + ") is not one of members " + values.get(Keys.MEMBERS).keySet()
-                + ": correct the name or, for a node that is to be added to them, set member-address");
+        return new ConfigException("node " + values.get(Keys.NODE) + " (" + values.source(Keys.NODE) + ") is not one of members " + values.get(Keys.MEMBERS).keySet() + ": correct the name or, to add a new node, set member-address");
     }
 
     private static Address broker(Configuration values) throws ConfigException {
         var listen = values.get(Keys.BROKER_LISTEN);
         int port = values.get(Keys.LISTEN_PORT) < 0 ? listen.port() : values.get(Keys.LISTEN_PORT);
-        if (port == 0) throw new ConfigException("broker-listen needs a port: clients are told it, 0 will not do");
+        if (port == 0) throw new ConfigException("broker-listen needs a port other than 0, because it is advertised to clients");
         return HostNames.resolved(new Address(listen.host(), port), values.source(Keys.BROKER_LISTEN));
     }
 
@@ -250,20 +244,19 @@ public record ServerConfig(
         return named.isEmpty() ? ShardsByMode.of(values.get(Keys.MODE)) : named;
     }
 
-    /// The address that clients are told.
+    /// The address advertised to clients.
     private static Address advertised(Configuration values, Address broker) throws ConfigException {
         var host = values.get(Keys.BROKER_HOST);
         if (!host.isEmpty())
             return HostNames.resolved(new Address(host, broker.port()), values.source(Keys.BROKER_HOST));
         if (WILDCARDS.contains(broker.host())) {
-            throw new ConfigException("broker-listen " + broker + " is every address of this machine: set broker-host"
-                    + " to the one that clients can reach");
+            throw new ConfigException("broker-listen " + broker + " is a wildcard address: set broker-host to an address that clients can reach");
         }
         return broker;
     }
 
-    /// Refuses a loopback address for clients if members are on several machines, because clients would find
-    /// nobody there. Setting `broker-host` to it is accepted as intended.
+    /// Rejects a loopback client address if the members are on several machines, because remote clients could not
+    /// connect. Setting `broker-host` to it is accepted as intentional.
     private static void checkIsReached(Configuration values, SequencedMap<NodeId, Address> members, Address own)
             throws ConfigException {
         if (!values.get(Keys.BROKER_HOST).isEmpty() || !HostNames.isLoopback(own)) return;
@@ -271,10 +264,7 @@ public record ServerConfig(
             boolean isElsewhere =
                     !member.getKey().equals(values.get(Keys.NODE)) && !HostNames.isLoopback(member.getValue());
             if (!isElsewhere) continue;
-            throw new ConfigException("clients are told " + own + " (" + values.source(Keys.BROKER_LISTEN)
-                    + "), which only this machine reaches, while member " + member.getKey() + " is at "
-                    + member.getValue() + ": set broker-listen, and namesrv-listen, to an address of this machine that"
-                    + " clients reach, or broker-host = " + own.host() + " if all clients run here");
+            throw new ConfigException("the advertised address " + own + " (" + values.source(Keys.BROKER_LISTEN) + ") is reachable only from this machine, but member " + member.getKey() + " is at " + member.getValue() + ": set broker-listen and namesrv-listen to an address that clients can reach, or set" + " broker-host = " + own.host() + " if all clients run here");
         }
     }
 

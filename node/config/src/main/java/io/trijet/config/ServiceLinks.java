@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Variables that Kubernetes and Docker set in a container for each service beside it, such as
-/// `REDIS_PORT=tcp://10.0.0.11:6379`. Those of a service called `trijet-broker` are named like a key of ours, and
-/// are no setting.
+/// Variables that Kubernetes and Docker set in a container for each linked service, such as
+/// `REDIS_PORT=tcp://10.0.0.11:6379`. Those of a service called `trijet-broker` look like configuration keys, but are
+/// not settings.
 final class ServiceLinks {
     private static final Pattern ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*");
 

@@ -10,38 +10,38 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Keys for zones and for who leads. `docs/zones.md` shows what for.
+/// Keys for zones and leader placement. See `docs/zones.md`.
 final class SiteKeys {
     static final Key<String> ZONE = new Key<>(
             "zone",
             "",
-            "mode raft: the zone, machine room or rack of this node; the nodes of one fail together",
+            "raft: this node's failure domain (zone, room or rack)",
             SiteKeys::zone);
 
     static final Key<Boolean> ACK_ZONES = new Key<>(
             "ack-zones",
             "1",
-            "mode raft: 2 acknowledges a message only when it is also on disks in two zones; the same on all nodes",
+            "raft: 2 requires disks in two zones for an acknowledgement; equal on all nodes",
             SiteKeys::isTwo);
 
     static final Key<Set<String>> LEADER_ZONES = new Key<>(
                     "leader-zones",
                     "",
-                    "mode raft: zones that are preferred to lead, as eu-1a,eu-1b; empty: all",
+                    "raft: preferred zones for leaders (eu-1a,eu-1b); default: all",
                     SiteKeys::zones)
             .live();
 
     static final Key<Boolean> MAY_LEAD = new Key<>(
                     "may-lead",
                     "true",
-                    "mode raft: false has this node lead only until another one can take over",
+                    "raft: if false, lead only until another node can",
                     BooleanWords::parse)
             .live();
 
     static final Key<Boolean> YIELD_WHEN_SLOW = new Key<>(
                     "yield-when-slow",
                     "true",
-                    "mode raft: a node that is several times slower than the others transfers its leads",
+                    "raft: transfer leadership when several times slower than other nodes",
                     BooleanWords::parse)
             .live();
 

@@ -13,45 +13,43 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Keys for TLS. `docs/tls.md` shows how to switch it on.
+/// Keys for TLS. `docs/tls.md` shows how to enable it.
 public final class TlsKeys {
     private static final List<Key<?>> ALL = new ArrayList<>();
 
     static final Key<Optional<Path>> CERTIFICATE = path(
-                    "tls-certificate", "PEM file with the node's certificate, and those that lead to its issuer")
+                    "tls-certificate", "PEM file with the node's certificate chain")
             .alias("tls.server.certPath");
     static final Key<Optional<Path>> KEY =
-            path("tls-key", "PEM file with the certificate's private key").alias("tls.server.keyPath");
+            path("tls-key", "PEM file with the private key").alias("tls.server.keyPath");
     static final Key<Optional<Path>> KEY_PASSWORD_FILE =
-            path("tls-key-password-file", "file with the password of tls-key, if that is encrypted");
+            path("tls-key-password-file", "file with the password of an encrypted tls-key");
     static final Key<Optional<TlsMode>> CLIENTS = key(
                     "tls",
                     "",
-                    "whether clients' ports speak TLS: disabled, permissive (both on one port) or enforcing;"
-                            + " default: permissive with a certificate, else disabled",
+                    "client TLS: disabled, permissive (also plaintext) or enforcing; default: permissive" + " with a certificate, else disabled",
                     TlsKeys::mode)
             .alias("tls.server.mode");
     static final Key<Optional<TlsMode>> MEMBERS = key(
             "member-tls",
             "",
-            "whether members talk to each other over TLS: disabled, permissive (where both can) or enforcing;"
-                    + " default: as tls",
+            "TLS between members: disabled, permissive (if both can) or enforcing; default: as tls",
             TlsKeys::mode);
     public static final Key<Boolean> HTTP =
-            key("http-tls", "false", "the control API speaks https instead of http", BooleanWords::parse);
+            key("http-tls", "false", "serve the control API over HTTPS", BooleanWords::parse);
     static final Key<ClientAuth> CLIENT_AUTH = key(
                     "tls-client-auth",
                     "none",
-                    "whether clients show a certificate of their own: none, optional or require",
+                    "client certificates: none, optional or require",
                     text -> Keys.choice(ClientAuth.class, text))
             .alias("tls.server.need.client.auth");
     static final Key<ClientAuth> HTTP_CLIENT_AUTH = key(
             "http-tls-client-auth",
             "none",
-            "the same for callers of the control API; probes and Prometheus need one, too, then",
+            "the same for the control API, including probes and Prometheus",
             text -> Keys.choice(ClientAuth.class, text));
     static final Key<Optional<Path>> TRUST = path(
-                    "tls-trust", "PEM file with the certificates of those who issue clients' certificates")
+                    "tls-trust", "PEM file with the CAs of client certificates")
             .alias("tls.server.trustCertPath");
 
     private TlsKeys() {}
@@ -64,7 +62,7 @@ public final class TlsKeys {
         var certificate = values.get(CERTIFICATE);
         var key = values.get(KEY);
         if (certificate.isPresent() != key.isPresent())
-            throw new IllegalArgumentException("tls-certificate and tls-key belong together: set both, or neither");
+            throw new IllegalArgumentException("tls-certificate and tls-key must be set together: set both, or neither");
         var files = certificate.map(file ->
                 new CertificateFiles(file, key.orElseThrow(), values.get(KEY_PASSWORD_FILE), values.get(TRUST)));
         var clients = values.get(CLIENTS).orElse(files.isPresent() ? TlsMode.PERMISSIVE : TlsMode.DISABLED);

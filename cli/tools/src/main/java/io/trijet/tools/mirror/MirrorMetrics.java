@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Figures of a mirror as Prometheus reads them, in a file for the textfile collector of its `node_exporter`.
+/// A mirror's Prometheus metrics, written to a file for the textfile collector of `node_exporter`.
 public record MirrorMetrics(Path file, String mirror) {
     /// Sums of a topic's queues; the times are those of the slowest. `waiting` is -1 if it is unknown for one queue.
     private record Sums(long copied, long bytes, long waiting, long behindMillis, long succeededMillis, long gone) {
@@ -50,29 +50,29 @@ public record MirrorMetrics(Path file, String mirror) {
                 topics,
                 "copied_messages_total",
                 "counter",
-                "Messages copied since the mirror was started.",
+                "Messages copied since the mirror started.",
                 Sums::copied);
-        add(text, topics, "copied_bytes_total", "counter", "Bytes copied since the mirror was started.", Sums::bytes);
+        add(text, topics, "copied_bytes_total", "counter", "Bytes copied since the mirror started.", Sums::bytes);
         add(
                 text,
                 topics,
                 "waiting_messages",
                 "gauge",
-                "Messages that are yet to be copied; NaN while the source cannot be read.",
+                "Messages not yet copied; NaN while the source is unreadable.",
                 sums -> sums.waiting() < 0 ? "NaN" : sums.waiting());
         add(
                 text,
                 topics,
                 "behind_seconds",
                 "gauge",
-                "Age of the oldest message that waits, or may wait while the source cannot be read.",
+                "Age of the oldest message not yet copied; an upper bound while the source is unreadable.",
                 sums -> sums.behindMillis() / 1e3);
         add(
                 text,
                 topics,
                 "last_success_timestamp_seconds",
                 "gauge",
-                "When every queue was last read, and what was read was copied; 0 before that.",
+                "Unix time when every queue was last read and copied; 0 before the first time.",
                 sums -> sums.succeededMillis() / 1_000);
         add(
                 text,

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/// Metrics that name who was above which quota. Those are few: `Excesses` tells no more apart.
+/// Metrics labelled by quota entity and quota. Cardinality stays low because `Excesses` tracks a bounded number of
+/// entities.
 public final class QuotaMetrics implements MultiCollector {
     private final Supplier<List<Excesses.Total>> excesses;
 
@@ -31,12 +32,12 @@ public final class QuotaMetrics implements MultiCollector {
         return MetricSnapshots.of(
                 counter(
                         "trijet_quota_slowed",
-                        "Sends and pulls held back, by who was above which quota.",
+                        "Sends and pulls throttled, by entity and quota.",
                         all,
                         Excesses.Total::slowed),
                 counter(
                         "trijet_quota_refused",
-                        "Sends and pulls refused, by who was far above which quota.",
+                        "Sends and pulls rejected, by entity and quota.",
                         all,
                         Excesses.Total::refused));
     }

@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Metrics that a scrape reads from the node's view: positions, lag, roles, and some of RocketMQ's exported
-/// metrics under their own names if they mean the same. Not shared between scrapes.
+/// Metrics that a scrape reads from the node's view: positions, lag, roles, and those of RocketMQ's exported metrics
+/// that have the same meaning, under RocketMQ's names. Not shared between scrapes.
 public final class ViewMetrics {
     /// Those of a meter that are replaced: they would be wrong on a node with several groups, or after one has led.
     static final Set<String> REPLACED = Stream.of(
@@ -81,32 +81,32 @@ public final class ViewMetrics {
     }
 
     private void node() {
-        gauge("trijet_serving", "1 once the node serves its clients.", view.serving() ? 1 : 0, Labels.EMPTY);
+        gauge("trijet_serving", "1 once the node serves clients.", view.serving() ? 1 : 0, Labels.EMPTY);
         gauge(
                 "trijet_doors_open",
-                "0 while clients are refused: no majority, or the node's own disk does not keep up.",
+                "0 while clients are rejected: no quorum or stalled disk.",
                 view.shutBecause().isEmpty() ? 1 : 0,
                 Labels.EMPTY);
-        gauge("trijet_disk_used_ratio", "Share of the data's disk that is full.", view.diskUsed(), Labels.EMPTY);
+        gauge("trijet_disk_used_ratio", "Used fraction of the data disk.", view.diskUsed(), Labels.EMPTY);
         gauge("trijet_clients", "Registered clients.", view.clients().size(), Labels.EMPTY);
     }
 
     private void log(ShardView shard) {
         var log = shard.replication();
         var labels = Labels.of("group", shard.name());
-        gauge("trijet_log_start_bytes", "First position of the log.", log.start(), labels);
+        gauge("trijet_log_start_bytes", "Log start position.", log.start(), labels);
         gauge("trijet_log_end_bytes", "End of the written log.", log.end(), labels);
-        gauge("trijet_log_persisted_end_bytes", "End of the durable log.", log.persistedEnd(), labels);
+        gauge("trijet_log_persisted_end_bytes", "End of the fsynced log.", log.persistedEnd(), labels);
         gauge(
                 "trijet_log_safe_end_bytes",
                 "End of the committed log (safe end, high watermark).",
                 log.safeEnd(),
                 labels);
-        gauge("trijet_log_indexed_end_bytes", "End of the log that consumers can read.", shard.indexedEnd(), labels);
-        gauge("trijet_term", "The term this node is in.", log.leadership().term(), labels);
+        gauge("trijet_log_indexed_end_bytes", "End of the log visible to consumers.", shard.indexedEnd(), labels);
+        gauge("trijet_term", "Current term.", log.leadership().term(), labels);
         boolean leads = log.leadership() instanceof Leadership.Leading;
-        gauge("trijet_node_role", "1 for the role this node has.", leads ? 1 : 0, labels.add("role", "leader"));
-        gauge("trijet_node_role", "1 for the role this node has.", leads ? 0 : 1, labels.add("role", "follower"));
+        gauge("trijet_node_role", "1 for this node's role.", leads ? 1 : 0, labels.add("role", "leader"));
+        gauge("trijet_node_role", "1 for this node's role.", leads ? 0 : 1, labels.add("role", "follower"));
     }
 
     /// Only the leader knows the other replicas' progress; other nodes report themselves.
@@ -119,22 +119,22 @@ public final class ViewMetrics {
             boolean isOther = !replica.node().equals(view.self());
             gauge(
                     "trijet_replica_silent_seconds",
-                    "Time since its last heartbeat.",
+                    "Time since the replica's last heartbeat.",
                     replica.silentMillis() / 1e3,
                     labels);
             if (isOther && !leads) continue;
             if (isOther && replica.inSync()) inSync++;
-            gauge("trijet_replication_lag_bytes", "Bytes that the replica is behind.", replica.lagBytes(), labels);
+            gauge("trijet_replication_lag_bytes", "The replica's lag.", replica.lagBytes(), labels);
             gauge(
                     "trijet_replica_in_sync",
-                    "1 if it is connected and has caught up.",
+                    "1 if the replica is connected and caught up.",
                     replica.inSync() ? 1 : 0,
                     labels);
         }
         if (leads)
             gauge(
                     "trijet_in_sync_replicas",
-                    "Other replicas that are in sync, reported by the leader.",
+                    "In-sync followers, reported by the leader.",
                     inSync,
                     shardLabels);
     }
@@ -144,7 +144,7 @@ public final class ViewMetrics {
             boolean isRefused = shard.refusals().stream().anyMatch(refusal -> refusal.kind() == kind);
             gauge(
                     "trijet_refuses",
-                    "1 while this node refuses all sends, some sends or some pulls of a group: see /health/ready.",
+                    "1 while a broker name rejects all sends, some sends or some pulls; see /health/ready.",
                     isRefused ? 1 : 0,
                     Labels.of("group", shard.name(), "what", kind.word()));
         }
@@ -209,20 +209,20 @@ public final class ViewMetrics {
             addLags(shard, lags);
         }
         var labels = RocketMqCounters.labels(view);
-        gauge("rocketmq_broker_permission", "6 read and write, 4 read.", leads ? READ_WRITE : READ_ONLY, labels);
+        gauge("rocketmq_broker_permission", "6 read-write, 4 read-only.", leads ? READ_WRITE : READ_ONLY, labels);
         long producers = count(client -> !client.producerGroups().isEmpty());
-        gauge("rocketmq_producer_connections", "Clients that send, registered here.", producers, labels);
+        gauge("rocketmq_producer_connections", "Producers registered here.", producers, labels);
         long consumers = count(client -> !client.consumerGroups().isEmpty());
-        gauge("rocketmq_consumer_connections", "Clients that receive, registered here.", consumers, labels);
+        gauge("rocketmq_consumer_connections", "Consumers registered here.", consumers, labels);
         gauge("rocketmq_topic_number", "Topics.", view.topics().size(), labels);
         gauge(
                 "rocketmq_consumer_group_number",
                 "Consumer groups.",
                 view.subscriptionGroups().size(),
                 labels);
-        gauge("rocketmq_storage_flush_behind_bytes", "Written and not yet durable.", toFlush, labels);
-        gauge("rocketmq_storage_dispatch_behind_bytes", "Committed and not yet served.", toDispatch, labels);
-        gauge("rocketmq_storage_size_bytes", "Size of the log.", size, labels);
+        gauge("rocketmq_storage_flush_behind_bytes", "Written but not yet fsynced.", toFlush, labels);
+        gauge("rocketmq_storage_dispatch_behind_bytes", "Committed but not yet served.", toDispatch, labels);
+        gauge("rocketmq_storage_size_bytes", "Log size.", size, labels);
         lags.forEach((readers, backlog) ->
                 backlog(backlog, labels.add("consumer_group", readers.group).add("topic", readers.topic)));
     }
@@ -236,12 +236,12 @@ public final class ViewMetrics {
         if (backlog.inFlight > 0)
             gauge(
                     "rocketmq_consumer_inflight_messages",
-                    "Messages that were popped and are not acknowledged yet; absent while there are none.",
+                    "Unacknowledged popped messages; absent if none.",
                     backlog.inFlight,
                     labels);
         gauge(
                 "rocketmq_consumer_lag_latency",
-                "Milliseconds that the oldest message not yet consumed has waited, exact to the interval between two scrapes.",
+                "Age of the oldest unconsumed message in milliseconds, accurate to one scrape interval.",
                 backlog.ageSeconds * 1e3,
                 labels);
     }
