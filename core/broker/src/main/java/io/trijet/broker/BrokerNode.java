@@ -66,8 +66,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A broker node: assembles its shards from a configuration and an environment, and receives all requests.
 ///
-/// The server and the simulator both build it. Any thread may call any method; work happens on the shards'
-/// lanes.
+/// Used by both the server and the simulator. Any thread may call any method; the work runs on the shards' lanes.
 public final class BrokerNode implements AutoCloseable {
     private final NodeConfig config;
     private final NodeParts parts;
@@ -173,9 +172,9 @@ public final class BrokerNode implements AutoCloseable {
         return newShards;
     }
 
-    /// Takes one request. The frame's bytes are needed during the call only. On the lane of the shard it
-    /// concerns it is handled before this returns; elsewhere it is copied and hops there, or is refused as busy
-    /// if the lane is full.
+    /// Handles one request. The frame's bytes must be valid only during the call. On the lane of the target shard,
+    /// the request is handled before this returns; on any other thread it is copied and submitted to that lane, or
+    /// rejected as busy if the lane is full.
     public void handle(Frame frame, Connection connection) {
         handle(frame, connection, 0);
     }
@@ -190,10 +189,11 @@ public final class BrokerNode implements AutoCloseable {
         return parts;
     }
 
-    /// To be stopped later: leads nothing any more as soon as others can, and lets clients learn that. What they ask
-    /// here until then is forwarded. `whenSteppedDown` hears on a lane once no producer is connected and nothing
-    /// had to be forwarded for a second, or after `atMost`; here and now where nobody takes over by itself. It
-    /// hears false where nobody could: then the node goes on as if it had not been asked.
+    /// Prepares for shutdown: transfers all leaderships as soon as other nodes can take them, and lets clients
+    /// discover the new leaders. Until then their requests are forwarded. `whenSteppedDown` is called on a lane
+    /// once no producer is connected and nothing has been forwarded for a second, or after `atMost`; without
+    /// automatic failover it is called synchronously. It receives false if no node could take over: this node then
+    /// continues as before.
     public void stepDown(Duration atMost, Consumer<Boolean> whenSteppedDown) {
         if (!config.electsLeaders() || config.members().size() == 1) {
             whenSteppedDown.accept(true);
@@ -208,9 +208,9 @@ public final class BrokerNode implements AutoCloseable {
         });
     }
 
-    /// Stops acknowledging, forces what was appended and answers what can be answered, also of what was handed
-    /// over. Open transactions get a second to end; whoever asks after that is sent away. `whenDrained` runs on a
-    /// lane, or here if all that was done before: a node may be told to leave more than once.
+    /// Stops acknowledging, fsyncs what was appended, and completes the requests that can be completed, including
+    /// forwarded ones. Open transactions get a second to finish; later requests are turned away. `whenDrained` runs
+    /// on a lane, or synchronously if the node is already drained: this may be called more than once.
     public void drain(Runnable whenDrained) {
         var _ = drained.thenRun(whenDrained);
         if (!isDraining.compareAndSet(false, true)) return;
@@ -221,8 +221,8 @@ public final class BrokerNode implements AutoCloseable {
         })));
     }
 
-    /// `listener` hears, on a lane, why clients are to be shut out (their connections closed, new ones
-    /// refused), at once if they are, and when they are to be let in again (empty).
+    /// `listener` is called on a lane with the reason when clients must be shut out (their connections closed, new
+    /// ones refused), immediately if they already are, and with empty when they are to be admitted again.
     public void onAdmission(Consumer<Optional<String>> listener) {
         admission.onChange(listener);
     }
@@ -232,13 +232,14 @@ public final class BrokerNode implements AutoCloseable {
         replicas.named(shardName).promote(acceptDataLoss, outcome);
     }
 
-    /// Recovers the shard by force, as `ReplicaHandle.recover` does. The outcome comes on the shard's lane.
+    /// Performs a forced recovery of the shard, as `ReplicaHandle.recover` does. The outcome is delivered on the
+    /// shard's lane.
     public void recover(String shardName, RecoveryWish wish, ObjLongConsumer<RecoveryOutcome> outcome) {
         replicas.named(shardName).recover(wish, outcome);
     }
 
-    /// Hands the lead of the shard to another member, as `Replication.transfer` does, whichever member leads. The
-    /// outcome comes on the shard's lane.
+    /// Transfers the shard's leadership to another member, as `Replication.transfer` does, whichever member is the
+    /// leader. The outcome is delivered on the shard's lane.
     public void transfer(String shardName, NodeId to, Consumer<TransferOutcome> outcome) {
         replicas.named(shardName).transfer(to, outcome);
     }
@@ -249,9 +250,9 @@ public final class BrokerNode implements AutoCloseable {
         replicas.first().finishUpgrade(outcome);
     }
 
-    /// The cluster is to have these nodes, and these of them are to vote in every shard (`raft`). The reason why
-    /// that is refused comes on the first shard's lane; empty once the wish is safe. `view` shows how far the
-    /// shards are.
+    /// Requests a change of the cluster's nodes and of which of them vote in every shard (`raft`). The callback
+    /// runs on the first shard's lane with the reason for a rejection, or with empty once the request is safe.
+    /// `view` shows the progress of the shards.
     public void changeNodes(NodeList next, Consumer<Optional<String>> refusal) {
         var needed = stillNeeded(next);
         if (needed.isPresent()) refusal.accept(needed);
@@ -259,7 +260,8 @@ public final class BrokerNode implements AutoCloseable {
         else replicas.first().changeNodes(next, why -> refusal.accept(why.filter(_ -> !nodes.hasLeftBy(next))));
     }
 
-    /// Why `changeNodes` would refuse, on the first shard's lane; empty if it would not. Changes nothing.
+    /// Reports why `changeNodes` would reject the list, on the first shard's lane; empty if it would not. Changes
+    /// nothing.
     public void judgeNodes(NodeList next, QueryCaller<Optional<String>> refusal) {
         var needed = stillNeeded(next);
         replicas.first().judgeNodes(next, refusal.through(why -> needed.or(() -> why)));
@@ -281,7 +283,7 @@ public final class BrokerNode implements AutoCloseable {
         return config;
     }
 
-    /// What the nodes last told of their disks.
+    /// The nodes' latest disk reports.
     public DiskReports disks() {
         return cluster.disks();
     }
@@ -290,7 +292,7 @@ public final class BrokerNode implements AutoCloseable {
         return cluster.retention();
     }
 
-    /// The list of nodes that was heard last.
+    /// The most recently received node list.
     public NodeList nodeList() {
         return config.nodes().list();
     }
@@ -355,8 +357,8 @@ public final class BrokerNode implements AutoCloseable {
                 .toList();
     }
 
-    /// An operator says that this node's wall clock is right. The reason why that is refused comes on a lane;
-    /// empty if it is not.
+    /// Records an operator's confirmation that this node's wall clock is correct. The callback runs on a lane with
+    /// the reason for a rejection, or with empty on success.
     public void confirmClock(Consumer<Optional<String>> refusal) {
         clock.confirm(refusal);
     }

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 
 /// Changes and describes the policies of users and roles (3006 to 3010).
 ///
-/// Owned by the first shard's lane. A change that is made already succeeds, as in `UserAdministration`.
+/// Owned by the first shard's lane. Repeating a change that was already applied succeeds, as in `UserAdministration`.
 public final class AclAdministration implements Feature {
     private final FeatureLevel level;
     private final Supplier<? extends Catalog> catalog;
@@ -58,8 +58,7 @@ public final class AclAdministration implements Feature {
         if (entries > UserRules.MAX_POLICY_ENTRIES)
             exchange.refuse(
                     ResponseCode.INVALID_PARAMETER,
-                    AclInfo.subjectOf(user) + " would have " + entries + " policy entries; at most "
-                            + UserRules.MAX_POLICY_ENTRIES + " are kept: use prefixes");
+                    AclInfo.subjectOf(user) + " would have " + entries + " policy entries; the maximum is " + UserRules.MAX_POLICY_ENTRIES + ": use prefixes");
         else change(after, exchange);
     }
 
@@ -71,14 +70,14 @@ public final class AclAdministration implements Feature {
 
     /// A role begins with its first policy.
     private boolean isNoRole(String user, Exchange exchange) {
-        var tooEarly = level.refusal(FeatureLevel.ROLES, "roles of users");
+        var tooEarly = level.refusal(FeatureLevel.ROLES, "user roles");
         if (tooEarly.isPresent()) {
             exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
             return true;
         }
         boolean isFull = table().acl(user).isEmpty() && table().allRoles().size() >= UserRules.MAX_ROLES;
         var fault = isFull
-                ? Optional.of("there are " + UserRules.MAX_ROLES + " roles already")
+                ? Optional.of("the maximum of " + UserRules.MAX_ROLES + " roles is reached")
                 : UserRules.nameFault(RoleName.of(user));
         fault.ifPresent(why -> exchange.refuse(ResponseCode.INVALID_PARAMETER, why));
         return fault.isPresent();

@@ -18,11 +18,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Creates the configured super user as long as the cluster has none that can sign in (RocketMQ:
+/// Creates the configured super user while the cluster has none that can authenticate (RocketMQ:
 /// `initAuthenticationUser`).
 ///
-/// Owned by the first shard's lane, on its leader. Looks once a second, so that nothing prevents it for good. A
-/// restored cluster with another key cannot open the secrets of its old users: it gets this one again.
+/// Owned by the first shard's lane, on its leader. Checks once a second, so no transient failure prevents it
+/// permanently. A cluster restored with a different key cannot decrypt the secrets of its old users, so it gets this
+/// user again.
 public final class FirstUser implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(FirstUser.class);
 
@@ -77,17 +78,16 @@ public final class FirstUser implements Feature {
         machine.propose(new StateChange.UserPut(new User(first.user(), sealed, true, true)), AppendListener.NOBODY);
     }
 
-    /// Whoever changes the file expects that it counts.
+    /// Warns if the file has no effect, because an operator who edits it expects it to have one.
     private void tellUnused(AccessTable table, Credentials first) {
         var user = table.user(first.user());
         var why = "";
-        if (user == null || !user.isSuper()) why = "the cluster has another super user";
+        if (user == null || !user.isSuper()) why = "the cluster has a different super user";
         else if (!settings.secrets().open(user.name(), user.sealedSecret()).equals(Optional.of(first.secret())))
-            why = "this user has another secret";
+            why = "this user has a different secret";
         if (!why.isEmpty() && !why.equals(unused))
             LOG.warn(
-                    "first-user-file is not used name={} reason=\"{}\": 'trijet user secret' sets a new secret, and"
-                            + " 'trijet user recover' does where the old one is lost",
+                    "first-user-file is ignored name={} reason=\"{}\": set a new secret with 'trijet user" + " secret', or with 'trijet user recover' if the old one is lost",
                     first.user(),
                     why);
         unused = why;

@@ -14,11 +14,10 @@ import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.SharedCatalog;
 import java.util.Optional;
 
-/// Finds out how new this node's catalog has to be (Raft: read index): when the node begins, and after it was cut
-/// off.
+/// Determines the position that this node's catalog must reach (Raft: read index), at startup and after a partition.
 ///
-/// Owned by the first shard's lane. Asks the leader, which answers once it is certain that it leads: all that was
-/// safe before lies below the position that it names. Asks again until there is an answer.
+/// Owned by the first shard's lane. Queries the leader, which responds once it has confirmed its leadership: everything
+/// that was safe before lies below the returned position. Retries until it gets a response.
 public final class ReadIndex implements Feature {
     private final ShardContext context;
     private final SharedCatalog catalog;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Gives users roles (4044). What a role may do `AclAdministration` keeps, as if it were a user.
+/// Assigns roles to users (4044). `AclAdministration` manages the permissions of a role as if it were a user.
 ///
 /// Owned by the first shard's lane.
 public final class RoleAdministration implements Feature {
@@ -39,7 +39,7 @@ public final class RoleAdministration implements Feature {
 
     private void give(UserRequest.GiveRoles request, Exchange exchange) {
         var table = catalog.get().access();
-        var tooEarly = level.refusal(FeatureLevel.ROLES, "roles of users");
+        var tooEarly = level.refusal(FeatureLevel.ROLES, "user roles");
         var fault = fault(request.roles(), table);
         if (tooEarly.isPresent()) exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
         else if (table.user(request.user()) == null)
@@ -55,11 +55,11 @@ public final class RoleAdministration implements Feature {
 
     private static Optional<String> fault(List<String> roles, AccessTable table) {
         if (roles.size() > UserRules.MAX_ROLES_OF_USER)
-            return Optional.of("a user has at most " + UserRules.MAX_ROLES_OF_USER + " roles");
+            return Optional.of("a user can have at most " + UserRules.MAX_ROLES_OF_USER + " roles");
         var known = table.allRoles();
         return roles.stream()
                 .filter(role -> !known.contains(role))
                 .findFirst()
-                .map(role -> "there is no role " + role + ", only " + known + ": a role begins with its first policy");
+                .map(role -> "role " + role + " does not exist; existing roles: " + known + ". A role is created with its first policy");
     }
 }

@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives users a new secret while the former one stays valid, so that clients can change one by one (4041 to 4043).
+/// Rotates a user's secret while the previous one stays valid, so that clients can switch one by one (4041 to 4043).
 ///
-/// Owned by the first shard's lane. The leader ends the former secret when its time is over, by its clock and with a
-/// record: all nodes refuse it from the same position on. Each node tells the leader which of the two clients use.
+/// Owned by the first shard's lane. The leader expires the previous secret by its own clock and with a log record, so
+/// all nodes reject it from the same position on. Each node reports to the leader which of the two secrets clients use.
 public final class SecretRotations implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(SecretRotations.class);
     private static final Duration MAX_OVERLAP = Duration.ofDays(366);
@@ -101,9 +101,7 @@ public final class SecretRotations implements Feature {
         else if (before.rotation().isPresent())
             exchange.refuse(
                     ResponseCode.NO_PERMISSION,
-                    "User:" + before.name() + " has two secrets already, the former one until "
-                            + Instant.ofEpochMilli(before.rotation().get().untilMillis())
-                            + ": 'trijet user rotate " + before.name() + " --finish' ends that one");
+                    "User:" + before.name() + " already has two secrets, and the previous one is valid until " + Instant.ofEpochMilli(before.rotation().get().untilMillis()) + ": revoke it with 'trijet user rotate " + before.name() + " --finish'");
         else put(before.rotated(sealed, context.clock().wallMillis() + request.overlapMillis()), exchange);
     }
 
@@ -112,8 +110,7 @@ public final class SecretRotations implements Feature {
         boolean isOverlap = request.overlapMillis() > 0 && request.overlapMillis() <= MAX_OVERLAP.toMillis();
         return isOverlap
                 ? UserAdministration.secretFault(request.user())
-                : Optional.of("two secrets can be valid for 1 ms to " + MAX_OVERLAP.toDays() + " days, was "
-                        + request.overlapMillis() + " ms");
+                : Optional.of("the overlap of two secrets must be 1 ms to " + MAX_OVERLAP.toDays() + " days, was " + request.overlapMillis() + " ms");
     }
 
     private void finish(UserRequest.FinishRotation request, Exchange exchange) {
@@ -137,7 +134,7 @@ public final class SecretRotations implements Feature {
             long end = user.rotation().get().untilMillis();
             if (end > now) next = Math.min(next, end);
             else if (parts.machine.propose(new StateChange.UserPut(user.withOneSecret()), AppendListener.NOBODY))
-                LOG.info("the former secret is void: its time is over user={}", user.name());
+                LOG.info("previous secret expired user={}", user.name());
         }
         examined = table;
         nextEndMillis = next;

@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives the cluster the super user that a file in this node's data directory wants (`SuperUserFile`).
+/// Creates or resets the super user specified by a file in this node's data directory (`SuperUserFile`).
 ///
-/// Owned by the first shard's lane, on every node. Who can write there and start a node can read every user's secret,
-/// so the node asks the leader as an existing super user: no member needs to trust a request that is not signed. A file
-/// that lies there while the node is stopped is taken once it has a leader. Taken once: a node that died meanwhile does
-/// not bring back a secret that may have been replaced since.
+/// Owned by the first shard's lane, on every node. Anyone who can write to that directory and start a node can read
+/// every user's secret, so the node signs its request to the leader as an existing super user: no member has to trust
+/// an unsigned request. A file placed while the node is stopped is processed once there is a leader. It is processed at
+/// most once, so a node that crashed meanwhile does not restore a secret that may have been replaced since.
 public final class SuperUserRecovery implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(SuperUserRecovery.class);
 
@@ -71,7 +71,7 @@ public final class SuperUserRecovery implements Feature {
         } catch (IOException e) {
             if (!isUnreadable)
                 LOG.warn(
-                        "the file {} in the data directory cannot be used reason=\"{}\"",
+                        "cannot use file {} in the data directory reason=\"{}\"",
                         SuperUserFile.NAME,
                         e.toString());
             isUnreadable = true;
@@ -88,8 +88,7 @@ public final class SuperUserRecovery implements Feature {
                 wanted = user;
             }
             case SuperUserFile.Taken _ ->
-                write(new SuperUserFile.Refused("the node ended before it knew whether this was done: try the secret,"
-                        + " and ask again if it is refused"));
+                write(new SuperUserFile.Refused("the node stopped before it knew the outcome: try the secret, and repeat the recovery if" + " it is rejected"));
             case SuperUserFile.Refused(var why) -> {
                 if (!text.startsWith(SuperUserFile.REFUSED)) write(new SuperUserFile.Refused(why));
             }
@@ -144,12 +143,12 @@ public final class SuperUserRecovery implements Feature {
                 data.forceNames();
             } else {
                 var why = String.valueOf(answer.get().remark());
-                LOG.warn("the super user of the data directory is refused name={} reason=\"{}\"", user.user(), why);
+                LOG.warn("super user from the data directory rejected name={} reason=\"{}\"", user.user(), why);
                 write(new SuperUserFile.Refused(why));
             }
         } catch (IOException e) {
             LOG.warn(
-                    "the file {} in the data directory stays: delete it reason=\"{}\"",
+                    "file {} remains in the data directory: delete it reason=\"{}\"",
                     SuperUserFile.NAME,
                     e.toString());
         }

@@ -25,10 +25,10 @@ import io.trijet.shard.state.User;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Creates, changes and describes users (3001 to 3005).
+/// Creates, updates and describes users (3001 to 3005).
 ///
-/// Owned by the first shard's lane. Tools ask each broker of a cluster for the same change, and here all of them are
-/// one: a change that is made already succeeds.
+/// Owned by the first shard's lane. Tools send the same change to each broker of a cluster, and here all brokers share
+/// one user table, so repeating a change that was already applied succeeds.
 public final class UserAdministration implements Feature {
     private final AccessSettings settings;
     private final AccessControl control;
@@ -91,7 +91,7 @@ public final class UserAdministration implements Feature {
         if (nameFault.isPresent()) return nameFault;
         if (wanted.password().isEmpty()) return Optional.of("password can not be blank");
         if (table().users().size() >= settings.maxUsers() && table().user(name) == null)
-            return Optional.of("there are " + settings.maxUsers() + " users already: max-users");
+            return Optional.of("the maximum of " + settings.maxUsers() + " users is reached: max-users");
         return secretFault(wanted);
     }
 
@@ -152,7 +152,7 @@ public final class UserAdministration implements Feature {
 
     private static void refuseLast(Exchange exchange) {
         exchange.refuse(
-                ResponseCode.NO_PERMISSION, "this is the last enabled super user: make another one before it goes");
+                ResponseCode.NO_PERMISSION, "this is the last enabled super user: create another one first");
     }
 
     private void describe(UserRequest.DescribeUser request, Exchange exchange) {
@@ -172,7 +172,7 @@ public final class UserAdministration implements Feature {
         exchange.answer(found.isEmpty() ? Response.ok() : Response.ok(Json.writeBytes(JsonValue.Array.of(found))));
     }
 
-    /// `copyUser` needs the secrets: only a super user is told them.
+    /// `copyUser` needs the secrets; they are returned only to a super user.
     private boolean isShown(Exchange exchange) {
         return control.isOfSuperUser(exchange.request());
     }

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 
-/// Answers the consoles of all members: what this replica has counted and seen. Owned by the shard's lane; changes
-/// nothing.
+/// Returns this replica's counters and observed activity to the console of any member. Owned by the shard's lane;
+/// read-only.
 public final class ActivityHandler implements Feature {
     /// What is known of this replica.
     public record Replica(TrafficCounters traffic, Appender appender, StateMachine machine, BrokerTopics topics) {}

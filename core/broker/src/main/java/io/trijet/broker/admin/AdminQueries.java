@@ -11,8 +11,8 @@ import io.trijet.shard.message.MessageFinder.Found;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 
-/// Answers tools' queries for a broker's runtime information and for a message by its position (28, 33). Owned
-/// by the shard's lane.
+/// Handles tools' queries for a broker's runtime information and for a message by its position (28, 33). Owned by the
+/// shard's lane.
 public final class AdminQueries implements Feature {
     private final MessageFinder finder;
     private final RuntimeInfo runtime;

@@ -8,7 +8,7 @@ import io.trijet.shard.request.Exchange;
 import io.trijet.storage.record.ArchivedRecordException;
 import java.time.Duration;
 
-/// Lets questions wait for messages that come from the archive. Owned by the shard's lane.
+/// Holds requests while their messages are fetched from the archive. Owned by the shard's lane.
 final class ArchiveWait {
     private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 
@@ -18,8 +18,8 @@ final class ArchiveWait {
         this.context = context;
     }
 
-    /// Does `again` what has met this, soon. Whoever asked is told why if the message cannot be had, or takes longer
-    /// than clients wait: then `whenOver` runs, too.
+    /// Retries the operation that hit this exception by running `again` shortly. If the message is unavailable, or
+    /// takes longer than clients wait, the requester gets an error with the reason and `whenOver` runs.
     void hold(ArchivedRecordException archived, Exchange exchange, Runnable again, Runnable whenOver) {
         long waitedNanos = context.clock().nanos() - exchange.request().arrivedNanos();
         boolean isInTime = waitedNanos < context.config().limits().get(Limit.REQUEST_BUDGET);
@@ -30,6 +30,6 @@ final class ArchiveWait {
         whenOver.run();
         exchange.refuse(
                 archived.isOnItsWay() ? ResponseCode.SYSTEM_BUSY : ResponseCode.SYSTEM_ERROR,
-                archived.getMessage() + "; ask again in a moment");
+                archived.getMessage() + "; retry shortly");
     }
 }

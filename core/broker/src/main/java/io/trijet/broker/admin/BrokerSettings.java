@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Answers queries for the broker's configuration, under RocketMQ's names (26: `getBrokerConfig`,
-/// `exportConfigs`). Owned by the shard's lane.
+/// Handles queries for the broker's configuration, under RocketMQ's names (26: `getBrokerConfig`, `exportConfigs`).
+/// Owned by the shard's lane.
 public final class BrokerSettings implements Feature {
     private final ShardContext context;
     private final ClientAddresses addresses;

@@ -20,7 +20,7 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Answers queries for the entries of a consume queue (321: `queryCq`). Owned by the shard's lane.
+/// Handles queries for the entries of a consume queue (321: `queryCq`). Owned by the shard's lane.
 public final class ConsumeQueueQueries implements Feature {
     /// Maximum number of messages in one answer.
     static final int MOST_ENTRIES = 1000;
@@ -50,7 +50,7 @@ public final class ConsumeQueueQueries implements Feature {
                 && request.queueId() < Math.max(topic.readQueues(), topic.writeQueues());
         if (!exists) {
             exchange.refuse(
-                    ResponseCode.SYSTEM_ERROR, "there is no queue " + request.queueId() + " of " + request.topic());
+                    ResponseCode.SYSTEM_ERROR, "queue " + request.queueId() + " does not exist in topic " + request.topic());
             return;
         }
         var wanted = request.group().flatMap(group -> Optional.ofNullable(wantedBy(group, request.topic())));
@@ -75,7 +75,7 @@ public final class ConsumeQueueQueries implements Feature {
     private Optional<String> filter(AdminRequest.DescribeQueue request) {
         return request.group()
                 .filter(group -> wantedBy(group, request.topic()) == null)
-                .map(group -> "no member of group " + group + " that wants " + request.topic() + " is online");
+                .map(group -> "no member of group " + group + " that subscribes to " + request.topic() + " is online");
     }
 
     private QueueContents.Entry entry(QueueEntry entry, @Nullable Subscription wanted) {

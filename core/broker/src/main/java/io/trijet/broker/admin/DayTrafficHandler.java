@@ -10,7 +10,7 @@ import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.statistics.DayTrafficSearch;
 import io.trijet.shard.statistics.TrafficStatistics;
 
-/// Tells what had the most traffic over the last day, as this node counted it. Owned by the shard's lane.
+/// Reports what had the most traffic over the last day, as counted by this node. Owned by the shard's lane.
 public final class DayTrafficHandler implements Feature {
     private final TrafficStatistics statistics;
     private final Lane lane;

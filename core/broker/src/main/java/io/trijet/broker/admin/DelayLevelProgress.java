@@ -12,12 +12,13 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How many messages of each delay level were delivered, and stored (RocketMQ: `ScheduleMessageService`, which has a
-/// queue for each level and notes how far it is there).
+/// The number of delivered and stored messages of each delay level (RocketMQ: `ScheduleMessageService`, which has a
+/// queue for each level and records its offset in it).
 ///
-/// Here one timer index has all that waits, whatever its delay. Everything that was due before the index's first timer
-/// is delivered, so the store times of a level's queue tell how far it is. A message that waits for less than its level
-/// says, as with `retry-delay`, counts as delivered later than it is. Owned by the shard's lane.
+/// Here a single timer index holds all pending messages, whatever their delay. Everything due before the index's first
+/// timer has been delivered, so a level's progress follows from the store times in its queue. A message whose delay is
+/// shorter than its level's, as with `retry-delay`, counts as delivered later than it really is. Owned by the shard's
+/// lane.
 final class DelayLevelProgress {
     private static final Logger LOG = LoggerFactory.getLogger(DelayLevelProgress.class);
     private static final String KEY = "scheduleMessageOffset_";

@@ -9,8 +9,8 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.RequestHandlers;
 
-/// Answers requests that have no effect in Trijet: a name server has no settings of its own (318), and unneeded
-/// consume queues are deleted automatically (306, 316).
+/// Handles requests that have no effect in Trijet: a name server has no settings of its own (318), and unneeded consume
+/// queues are deleted automatically (306, 316).
 public final class FixedSettings implements Feature {
     @Override
     public void install(RequestHandlers handlers) {
@@ -21,6 +21,6 @@ public final class FixedSettings implements Feature {
     private static void refuse(Exchange exchange) {
         exchange.refuse(
                 ResponseCode.NO_PERMISSION,
-                "a name server has the settings of its node: use 'trijet config set', or updateBrokerConfig");
+                "a name server uses the settings of its node: use 'trijet config set' or" + " updateBrokerConfig");
     }
 }

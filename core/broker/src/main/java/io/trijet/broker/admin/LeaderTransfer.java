@@ -19,7 +19,8 @@ import io.trijet.shard.route.RequestRouter;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Hands a shard's lead to another member when an operator wishes it, at whatever node. Owned by the shard's lane.
+/// Transfers a shard's leadership to another member at an operator's request, which any node accepts. Owned by the
+/// shard's lane.
 public final class LeaderTransfer implements Feature {
     private final ShardContext context;
     private final Replication replication;
@@ -54,7 +55,7 @@ public final class LeaderTransfer implements Feature {
                 }));
     }
 
-    /// Passes the wish on if another member leads, and all know how.
+    /// Forwards the request if another member is the leader and the feature level allows it.
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
         var config = context.config();
         boolean isElsewhere = config.electsLeaders()
@@ -76,14 +77,14 @@ public final class LeaderTransfer implements Feature {
                 answer -> outcome.accept(told(to, answer)));
     }
 
-    /// A leader that has handed over may be gone before it answers: then it counts who leads now.
+    /// The old leader may be gone before it responds; the outcome then depends on which member is the leader now.
     private TransferOutcome told(NodeId to, Optional<Frame> answer) {
         boolean isDone = answer.isPresent()
                 ? answer.get().code() == ResponseCode.SUCCESS
                 : leadership.leader().equals(Optional.of(to));
         if (!isDone)
             return new TransferOutcome.Refused(answer.map(refusal -> String.valueOf(refusal.remark()))
-                    .orElse("the leader did not answer in time, and may still hand over"));
+                    .orElse("the leader did not respond in time and may still transfer leadership"));
         var term = answer.map(Frame::fields).map(fields -> fields.get("term"));
         return new TransferOutcome.Transferred(to, term.map(Long::parseLong).orElseGet(leadership::term));
     }

@@ -88,7 +88,7 @@ public final class MessageSearch implements Feature {
                 answer(request, search, exchange);
             } else if (longSearches == MAX_LONG_SEARCHES) {
                 exchange.refuse(
-                        ResponseCode.SYSTEM_BUSY, longSearches + " other searches by key are running here: try again");
+                        ResponseCode.SYSTEM_BUSY, longSearches + " other searches by key are running on this node: try again");
             } else {
                 longSearches++;
                 goOnSoon(request, search, exchange);
@@ -129,7 +129,7 @@ public final class MessageSearch implements Feature {
     /// topic's queues, one search at a time.
     private void byTag(AdminRequest.QueryMessage request, Exchange exchange) {
         if (isScanning) {
-            exchange.refuse(ResponseCode.SYSTEM_BUSY, "another search by tag is running here: try again");
+            exchange.refuse(ResponseCode.SYSTEM_BUSY, "another search by tag is running on this node: try again");
             return;
         }
         var topic = topics.find(request.topic());

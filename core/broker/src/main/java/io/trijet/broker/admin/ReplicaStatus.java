@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Answers queries for the replication status of the requested broker name (907: `haStatus`): its leader
-/// reports every replica, a replica itself. Owned by the shard's lane.
+/// Handles queries for the replication status of the requested shard (907: `haStatus`): the leader reports every
+/// replica, any other replica only itself. Owned by the shard's lane.
 public final class ReplicaStatus implements Feature {
     private final ShardContext context;
     private final Replication replication;

@@ -29,8 +29,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/// Builds the runtime information of one broker name on this node, with the keys that RocketMQ's tools and
-/// exporter parse. Every key is always present; it is 0 if Trijet has no such thing.
+/// Builds the runtime information of one shard on this node, with the keys that RocketMQ's tools and exporter parse.
+/// Every key is always present; its value is 0 if Trijet has no equivalent.
 public final class RuntimeInfo {
     private static final List<String> SAFE_TIMES = List.of(
             "[<=0ms]",
@@ -46,10 +46,10 @@ public final class RuntimeInfo {
             "[4~5s]",
             "[5~10s]",
             "[10s~]");
-    /// Not RocketMQ's: what is refused now, for people.
+    /// Not a RocketMQ key: the current reasons for rejecting requests, in human-readable form.
     private static final String REFUSALS = "refusals";
 
-    /// Not RocketMQ's, where the lag of a system group tells it.
+    /// Not a RocketMQ key: RocketMQ exposes this as the lag of a system group.
     private static final String UNDECIDED = "undecidedTransactions";
 
     private static final int LOOKED_AT_BYTES = 64 << 10;

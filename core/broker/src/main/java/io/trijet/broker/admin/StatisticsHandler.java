@@ -14,9 +14,8 @@ import io.trijet.shard.statistics.TrafficStatistics;
 import io.trijet.storage.index.QueueKey;
 import java.util.Optional;
 
-/// Answers queries for traffic statistics over the last minute, hour and day, by the names and keys of
-/// RocketMQ's `BrokerStatsManager` (315), as `statsAll`, the Dashboard and the exporter send them. Owned by
-/// the shard's lane.
+/// Handles queries for traffic statistics over the last minute, hour and day, by the names and keys of RocketMQ's
+/// `BrokerStatsManager` (315), as sent by `statsAll`, the Dashboard and the exporter. Owned by the shard's lane.
 public final class StatisticsHandler implements Feature {
     private final TrafficStatistics statistics;
     private final String cluster;
@@ -39,8 +38,7 @@ public final class StatisticsHandler implements Feature {
         } else {
             exchange.refuse(
                     ResponseCode.SYSTEM_ERROR,
-                    "there is no statistic " + request.name() + " of " + request.key()
-                            + ": nothing was counted in the last 24 hours");
+                    "no statistic " + request.name() + " for " + request.key() + ": nothing was counted in the last 24 hours");
         }
     }
 

@@ -14,8 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/// Finds the youngest messages of a topic that may have a tag, by the tag hashes in the consume queues, read
-/// from their ends. Yields the lane between steps. Owned by the shard's lane.
+/// Finds the newest messages of a topic that may have a tag, by scanning the tag hashes in the consume queues
+/// backwards. Yields the lane between steps. Owned by the shard's lane.
 final class TagScan {
     private static final int ENTRIES_AT_ONCE = 2_000;
 

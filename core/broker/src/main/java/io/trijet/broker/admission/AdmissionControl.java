@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides after each round of the failure detector whether this node accepts clients (`AdmissionRule`), and
-/// tells its listener. Without elections a master may serve alone, so clients are always accepted then.
+/// Decides after each round of the failure detector whether this node accepts clients (`AdmissionRule`), and notifies
+/// its listener. In modes without elections a master may serve alone, so clients are always accepted.
 ///
-/// Owned by the failure detector's lane, except `shutBecause`. Time in which this node did not run does not
-/// count against the others.
+/// Owned by the failure detector's lane, except `shutBecause`. Time during which this node was paused does not count
+/// against the other nodes.
 public final class AdmissionControl {
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionControl.class);
 
@@ -63,13 +63,13 @@ public final class AdmissionControl {
         detector.afterLook(this::look);
     }
 
-    /// Why clients are refused; empty while they are accepted. Any thread.
+    /// Why clients are rejected; empty while they are accepted. Thread-safe.
     public Optional<String> shutBecause() {
         return shutBecause;
     }
 
-    /// `listener` gets the reason on the lane when clients must be refused (at once if they are now), and
-    /// empty when they are accepted again. Any thread.
+    /// `listener` is called on the lane with the reason when clients must be rejected (immediately if they already
+    /// are), and with empty when they are accepted again. Thread-safe.
     public void onChange(Consumer<Optional<String>> listener) {
         lane.post(() -> {
             listeners.add(listener);

@@ -6,11 +6,10 @@ import java.time.Duration;
 
 /// Decides whether a node accepts clients. Pure.
 ///
-/// A node without a majority, or whose own disk does not keep up, could only let its clients wait; if refused,
-/// they go to another node within milliseconds. Refusing takes some time, so that an election or a busy
-/// machine does not cause it. Accepting again takes a moment, so that an unstable link does not switch back
-/// and forth. A node that has just started accepts clients, whose requests wait while it connects to the other
-/// members.
+/// A node without a majority, or whose own disk does not keep up, could only keep its clients waiting; rejected clients
+/// move to another node within milliseconds. Rejection starts after a delay, so that an election or a busy machine does
+/// not trigger it. Accepting again is also delayed, so that an unstable link does not cause flapping. A node that has
+/// just started accepts clients, whose requests wait while it connects to the other members.
 public final class AdmissionRule {
     private AdmissionRule() {}
 
@@ -21,7 +20,7 @@ public final class AdmissionRule {
             return alive > members / 2;
         }
 
-        /// Reason for refusing clients; empty if there is none.
+        /// Reason for rejecting clients; empty if there is none.
         String objection() {
             if (!trouble.isEmpty()) return trouble;
             return hasMajority() ? "" : "no majority: " + alive + " of " + members + " nodes are alive, " + others;

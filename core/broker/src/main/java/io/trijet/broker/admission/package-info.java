@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Decides whether the node accepts clients. Start with `AdmissionRule`; `AdmissionControl` asks it and tells its
-/// listener. Closes no connection itself: the module `entrance` does.
+/// Decides whether the node accepts clients. Start with `AdmissionRule`; `AdmissionControl` evaluates it and notifies
+/// its listener. Connections are closed by the `entrance` module, not here.
 @NullMarked
 package io.trijet.broker.admission;
 

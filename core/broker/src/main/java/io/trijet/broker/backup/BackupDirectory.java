@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A directory with the copy of one cluster. It is laid out like a node's data directory, so that `trijet log`
-/// reads it, and named after no node, so that none starts on it.
+/// A directory with the backup of one cluster. It is laid out like a node's data directory, so that `trijet log` can
+/// read it, but belongs to no node, so that no node can start on it.
 ///
 /// ```
 ///  VERSION, LOCK      whose it is, who writes it
@@ -33,7 +33,7 @@ final class BackupDirectory {
     private static final String STATE = "state-";
 
     /// What to do about a directory that takes no more.
-    static final String ELSEWHERE = ": back up to an empty directory, and keep this one until that is done";
+    static final String ELSEWHERE = ": back up to an empty directory, and keep this one until that backup is complete";
 
     private final Disk root;
     private final Cluster cluster;
@@ -43,23 +43,19 @@ final class BackupDirectory {
         this.cluster = cluster;
     }
 
-    /// Takes the directory for a run that copies `cluster`. One that holds anything else is refused and not
-    /// changed.
+    /// Claims the directory for a backup of `cluster`. A directory that holds anything else is rejected and left
+    /// unchanged.
     static BackupDirectory take(Disk root, Cluster cluster) throws BackupRejectedException, IOException {
         var expected = new Identity(cluster.id(), NODE, 0, "backup", cluster.segmentBytes(), cluster.shards());
         var found = identity(root);
         if (found.isEmpty()) {
             if (!root.names().isEmpty())
-                throw new BackupRejectedException("the directory has other files ("
-                        + root.names().getFirst() + "): give an empty one, or that of an earlier backup");
+                throw new BackupRejectedException("the directory contains other files (" + root.names().getFirst() + "): specify an empty directory or that of an earlier backup");
             DataDirectory.format(root, expected);
         } else if (!found.get().node().equals(NODE)) {
-            throw new BackupRejectedException("this is the data directory of node "
-                    + found.get().node() + ": give an empty one, or that of an earlier backup");
+            throw new BackupRejectedException("this is the data directory of node " + found.get().node() + ": specify an empty directory or that of an earlier backup");
         } else if (!found.get().clusterId().equals(cluster.id())) {
-            throw new BackupRejectedException("this is the backup of another cluster, with id "
-                    + found.get().clusterId() + ", and the one that runs has id " + cluster.id()
-                    + ": give an empty directory");
+            throw new BackupRejectedException("this is a backup of another cluster, with id " + found.get().clusterId() + "; the running cluster has id " + cluster.id() + ": specify an empty directory");
         }
         var taken = DataDirectory.take(root, expected, cluster.shards(), "trijet backup");
         if (taken.shards().size() < cluster.shards().size()) DataDirectory.grow(root, taken, cluster.shards());
@@ -99,7 +95,7 @@ final class BackupDirectory {
         return cluster.shards().get(number);
     }
 
-    /// True if a complete backup has this shard: then something is lost with its copy.
+    /// True if a complete backup includes this shard, so that discarding its copy would lose data.
     boolean hasComplete(int number) throws IOException {
         return BackupManifest.read(root)
                 .filter(manifest -> number < manifest.shards().size())
@@ -118,7 +114,7 @@ final class BackupDirectory {
         } catch (IOException e) {
             if (!(e.getCause() instanceof DamagedLogException damage)) throw e;
             throw new BackupRejectedException(
-                    "this backup of " + shard + " is damaged from position " + damage.position() + " on" + ELSEWHERE,
+                    "this backup of " + shard + " is corrupt from position " + damage.position() + " on" + ELSEWHERE,
                     e);
         }
     }
@@ -132,7 +128,7 @@ final class BackupDirectory {
             return KeptBackup.open(DataDirectory.shard(root, number), named.orElse(List.of()));
         } catch (KeptBackup.DamagedFileException e) {
             throw new BackupRejectedException(
-                    "this backup of " + shardName(number) + " is damaged (" + e.getMessage() + ")" + ELSEWHERE, e);
+                    "this backup of " + shardName(number) + " is corrupt (" + e.getMessage() + ")" + ELSEWHERE, e);
         }
     }
 

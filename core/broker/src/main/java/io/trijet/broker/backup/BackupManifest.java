@@ -17,10 +17,10 @@ import java.util.OptionalLong;
 import java.util.StringJoiner;
 import java.util.zip.CRC32C;
 
-/// Names everything that belongs to the complete backup in a directory: written last, and replaced atomically. What
-/// else the directory has is left from an interrupted run, and no restore uses it.
+/// Lists everything that belongs to the complete backup in a directory. It is written last and replaced atomically.
+/// Anything else in the directory is left over from an interrupted run and is never restored.
 ///
-/// `takenAt` is an instant as ISO 8601 writes it. `shards` are in the order of their numbers.
+/// `takenAt` is an ISO 8601 instant. `shards` are ordered by number.
 public record BackupManifest(String cluster, String clusterId, String takenAt, List<Shard> shards) {
     private static final String NAME = "backup.json";
 
@@ -49,7 +49,7 @@ public record BackupManifest(String cluster, String clusterId, String takenAt, L
                     json.requiredText("takenAt"),
                     json.objects("groups").stream().map(BackupManifest::shard).toList()));
         } catch (MalformedJsonException | NumberFormatException e) {
-            throw new IOException("file " + NAME + " is of another version of Trijet: " + e.getMessage(), e);
+            throw new IOException("file " + NAME + " was written by another version of Trijet: " + e.getMessage(), e);
         }
     }
 

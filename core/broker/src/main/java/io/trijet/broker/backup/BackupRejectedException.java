@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.backup;
 
-/// A directory cannot take this backup, or a backup does not fit the node that it is restored to. Trying again does not
-/// help; the message says what does.
+/// Thrown if a directory cannot hold this backup, or a backup does not match the node that it is restored to. Retrying
+/// does not help; the message says what to do.
 public final class BackupRejectedException extends Exception {
     private static final long serialVersionUID = 1;
 

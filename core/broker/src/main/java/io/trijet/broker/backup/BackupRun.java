@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 
-/// Copies what a backup directory lacks of a running cluster, shard by shard, and then declares it complete.
+/// Copies what a backup directory lacks from a running cluster, shard by shard, and then marks the backup complete.
 ///
-/// The first shard comes last: it knows the topics, so every message of the others has one. Interrupted at any moment,
-/// the copy is continued by the next run, and the last complete backup stays what it was.
+/// The first shard is copied last: it holds the topics, so the topic of every message in the other shards is included.
+/// A run may be interrupted at any moment: the next one resumes the copy, and the last complete backup stays intact.
 public final class BackupRun {
     private final ClusterSource source;
     private final Disk root;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// A cluster as a backup reads it. Every answer may come from another node.
+/// A cluster as the source of a backup. Each response may come from a different node.
 public interface ClusterSource {
     /// Identity of the cluster; `shards` in the order of their numbers.
     record Cluster(String name, String id, long segmentBytes, List<String> shards) {

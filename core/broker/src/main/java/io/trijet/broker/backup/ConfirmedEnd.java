@@ -10,8 +10,8 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.replication.Leadership;
 import java.util.function.Consumer;
 
-/// How far a shard's log must be copied to have every message that was acknowledged before now. A replica's own safe
-/// end does not say that: it may lag, or be cut off.
+/// The position up to which a shard's log must be copied to include every message acknowledged so far. A replica's own
+/// safe end is not enough: the replica may lag or be partitioned.
 public sealed interface ConfirmedEnd {
     /// The leader's safe end, after it has confirmed that it leads.
     record At(long position) implements ConfirmedEnd {}

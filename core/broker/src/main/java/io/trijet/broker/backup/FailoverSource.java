@@ -15,8 +15,8 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// A cluster that is read through any of its nodes. One that does not answer, or does not have yet what is asked for,
-/// is passed over for the next; when none can answer, they are asked again until the patience ends.
+/// Reads a cluster through any of its nodes. A node that does not respond, or does not yet have the requested data, is
+/// skipped; if no node can respond, they are retried until the timeout.
 public final class FailoverSource implements ClusterSource {
     private static final Duration PAUSE = Duration.ofMillis(300);
 
@@ -66,8 +66,7 @@ public final class FailoverSource implements ClusterSource {
             case ConfirmedEnd.Unsupported() -> OptionalLong.empty();
             case ConfirmedEnd.NoLeader() ->
                 throw new IOException(
-                        node.address() + " reaches no leader of " + shard
-                                + ", so it may lack acknowledged messages: start the nodes that are away, or copy what it has with --without-leader");
+                        node.address() + " cannot reach a leader of " + shard + ", so it may lack acknowledged messages: start the nodes that are down, or copy what it" + " has with --without-leader");
         });
     }
 
@@ -76,9 +75,7 @@ public final class FailoverSource implements ClusterSource {
         return ask(node -> {
             var extent = node.extent(shard, end);
             if (extent.safeEnd() < end)
-                throw new IOException(node.address() + " has " + shard + " up to position " + extent.safeEnd()
-                        + ", this backup up to " + end + ": start the nodes that are away; if a promotion gave up"
-                        + " messages, back up to an empty directory");
+                throw new IOException(node.address() + " has " + shard + " up to position " + extent.safeEnd() + ", but this backup up to " + end + ": start the nodes that are down; if a promotion discarded messages, back up to an empty" + " directory");
             return extent;
         });
     }
@@ -88,7 +85,7 @@ public final class FailoverSource implements ClusterSource {
         return ask(node -> {
             var records = node.records(shard, from);
             if (records.isPresent() && records.get().byteSize() == 0)
-                throw new IOException(node.address() + " does not have what follows position " + from + " of " + shard);
+                throw new IOException(node.address() + " does not have the log after position " + from + " of " + shard);
             return records;
         });
     }
@@ -121,7 +118,7 @@ public final class FailoverSource implements ClusterSource {
             if (patience.clock.nanos() - deadline >= 0) throw new IOException(why);
             if (isFirst)
                 patience.whenWaiting.accept(
-                        "waiting up to " + patience.limit.toSeconds() + " s for a node that can go on:\n" + why);
+                        "waiting up to " + patience.limit.toSeconds() + " s for a node that can continue the backup:\n" + why);
             patience.pause.of(PAUSE);
         }
     }

@@ -12,7 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/// The thread on which a command opens and changes logs. Whoever has work for it waits until it is done.
+/// The thread on which a command opens and modifies logs. Callers block until their task is done.
 public final class LogThread implements AutoCloseable {
     private final Lane lane;
     private final Clock clock;

@@ -25,9 +25,9 @@ import java.util.List;
 
 /// Writes a backup into the data directory of a node that is being formatted for another cluster.
 ///
-/// Each record keeps its position, so queue offsets and whatever else speaks of positions stay true, and gets a
-/// new checksum chain, which begins with the new cluster's id: a node of the old cluster can never continue
-/// this log. Every checksum of the backup is checked on the way.
+/// Each record keeps its position, so queue offsets and all other references to positions stay valid. The records get a
+/// new checksum chain, seeded with the new cluster's id, so a node of the old cluster can never continue this log.
+/// Every checksum in the backup is verified along the way.
 public final class Restore implements NodeDirectory.Contents {
     /// So much is appended at once.
     private static final long BATCH_BYTES = 1 << 20;
@@ -53,19 +53,16 @@ public final class Restore implements NodeDirectory.Contents {
         var shards = manifest.shards().stream().map(BackupManifest.Shard::name).toList();
         if (!shards.equals(config.shards()))
             throw new BackupRejectedException(
-                    "the backup has the broker names " + String.join(",", shards) + ", the configuration "
-                            + String.join(",", config.shards()) + ": set groups = " + String.join(",", shards));
+                    "the backup has the broker names " + String.join(",", shards) + ", but the configuration has " + String.join(",", config.shards()) + ": set groups = " + String.join(",", shards));
         if (segmentBytes != config.settings().storage().segmentBytes())
-            throw new BackupRejectedException("the backup was taken with segment-size = " + segmentBytes
-                    + ", the configuration has " + config.settings().storage().segmentBytes() + ": set it to the same");
+            throw new BackupRejectedException("the backup was taken with segment-size = " + segmentBytes + ", but the configuration has " + config.settings().storage().segmentBytes() + ": set it to the backup's value");
     }
 
     /// The complete backup in a directory that is only read.
     public static BackupManifest manifestOf(Disk backup) throws IOException {
         return BackupManifest.read(backup)
                 .orElseThrow(() ->
-                        new IOException("there is no whole backup in the directory: 'trijet backup' makes one, and"
-                                + " continues one that was interrupted"));
+                        new IOException("the directory has no complete backup: run 'trijet backup' to create one or to resume an" + " interrupted one"));
     }
 
     @Override
@@ -92,12 +89,10 @@ public final class Restore implements NodeDirectory.Contents {
             filling.flush();
             log.force();
             if (log.last().position() < shard.end())
-                throw new IOException("the backup of " + shard.name() + " is damaged at position "
-                        + log.last().position()
+                throw new IOException("the backup of " + shard.name() + " is corrupt at position " + log.last().position()
                         + report.damage()
                                 .map(fault -> ", in file " + fault.file() + ": " + fault.why())
-                                .orElse("")
-                        + ": use another backup");
+                                .orElse("") + ": use another backup");
             return log.startPoint().position();
         }
     }
@@ -113,7 +108,7 @@ public final class Restore implements NodeDirectory.Contents {
                         + " are in the archive only: set 'archive' as in the old cluster to read them");
         } catch (KeptBackup.DamagedFileException e) {
             throw new IOException(
-                    "the backup of " + shard.name() + " is damaged (" + e.getMessage() + "): use another backup", e);
+                    "the backup of " + shard.name() + " is corrupt (" + e.getMessage() + "): use another backup", e);
         }
     }
 
@@ -180,7 +175,7 @@ public final class Restore implements NodeDirectory.Contents {
         void flush() throws IOException {
             long end = log.append(waiting);
             if (end != waitingEnd)
-                throw new IOException("record at " + waitingEnd + " of " + shard.name() + " came to " + end);
+                throw new IOException("records of " + shard.name() + " expected to end at " + waitingEnd + " ended at " + end);
             waiting.clear();
             waitingBytes = 0;
             progress.at(end);

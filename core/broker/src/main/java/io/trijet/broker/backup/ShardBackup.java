@@ -16,11 +16,12 @@ import java.util.OptionalLong;
 
 /// Brings one shard's part of a backup directory up to date: its log, its kept files and a broker state.
 ///
-/// The log comes last, and is copied up to a position that the leader confirms then. So it has all that was
-/// acknowledged before the backup began, and it is at least as new as every other part: no kept file reaches beyond
-/// it, and it names the object of each file that the cluster has archived meanwhile.
+/// The log is copied last, up to a position that the leader confirms at that time. It therefore has everything
+/// acknowledged before the backup began, and is at least as recent as every other part: no kept file extends beyond it,
+/// and it names the object of each file that the cluster has archived meanwhile.
 final class ShardBackup {
-    /// Retention may overtake a first copy while its kept files are copied. Each round has fewer of them left.
+    /// Retention may overtake a first backup while its kept files are copied. Each round has fewer files left to
+    /// copy.
     private static final int MAX_ROUNDS = 10;
 
     private final ClusterSource source;
@@ -68,23 +69,21 @@ final class ShardBackup {
         }
         if (kept.archivedBytes() > 0)
             progress.note(
-                    Math.ceilDiv(kept.archivedBytes(), 1 << 20) + " MiB of " + shard
-                            + " are in the archive only: a restore needs it, and finds them there until archive-grace after their retention ends");
+                    Math.ceilDiv(kept.archivedBytes(), 1 << 20) + " MiB of " + shard + " are in the archive only: a restore needs the archive, which keeps them until" + " archive-grace after their retention ends");
         return done(start, OptionalLong.of(state.position()), kept.numbers());
     }
 
     private BackupManifest.Shard done(long start, OptionalLong state, List<Long> keptFiles) throws IOException {
         if (!isConfirmed)
             progress.note(
-                    "no leader has confirmed the end of " + shard
-                            + ": the backup has what the node had, which may not be all; leaders confirm it after 'trijet upgrade --finish', unless --without-leader is given");
+                    "no leader has confirmed the end of " + shard + ": the backup has what the node had, which may be incomplete; leaders confirm the end" + " after 'trijet upgrade --finish', unless --without-leader is given");
         log.force();
         var last = log.last();
         return new BackupManifest.Shard(shard, start, last.position(), last.term(), state, Optional.of(keptFiles));
     }
 
-    /// Copies the log up to its end of now, and at least up to `least`. Returns the position below which the cluster or
-    /// the copy does not have it.
+    /// Copies the log up to its current end, and at least up to `least`. Returns the position below which the
+    /// cluster or the backup does not have the log.
     private long continueLog(long least) throws BackupRejectedException, IOException {
         var confirmed = source.confirmedEnd(shard);
         isConfirmed = confirmed.isPresent();
@@ -137,11 +136,10 @@ final class ShardBackup {
     }
 
     private String gaveUpMessages() {
-        return "the cluster gave up messages of " + shard
-                + " that this backup has, in a promotion or a forced recovery";
+        return "the cluster discarded messages of " + shard + " that this backup has, in a promotion or a forced recovery";
     }
 
-    /// `why` the copy cannot go on. A complete one is kept.
+    /// `why` is the reason that the copy cannot be continued. A complete backup is kept.
     private long beginAnew(Extent extent, String why) throws BackupRejectedException, IOException {
         if (directory.hasComplete(number)) throw new BackupRejectedException(why + BackupDirectory.ELSEWHERE);
         log.beginAt(extent.start());

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
-/// One node as a backup reads it. An `IOException` says why it cannot answer now.
+/// One node as the source of a backup. An `IOException` says why it cannot respond now.
 public interface SourceNode {
     /// For people.
     String address();

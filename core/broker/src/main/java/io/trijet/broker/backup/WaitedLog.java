@@ -15,8 +15,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// A shard's log for a command that has nothing else to do: each call returns when it is done. One thread at a
-/// time.
+/// A blocking view of a shard's log, for commands: each call returns when it is complete. Used by one thread at a time.
 final class WaitedLog implements AutoCloseable {
     private final LogThread thread;
     private final CommitLog log;
@@ -96,7 +95,7 @@ final class WaitedLog implements AutoCloseable {
     }
 
     static IOException diskIsFull() {
-        return new IOException("the disk that this is written to is full: make room there");
+        return new IOException("the destination disk is full: free up space on it");
     }
 
     /// Returns once all of it survives a power cut.

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Backup and restore: a copy of a running cluster in a directory, and new clusters made from it.
+/// Backup and restore: copies a running cluster to a directory, and creates new clusters from that copy.
 ///
-/// Start with `BackupRun`. Below its safe end a shard's log never changes and is the same on every replica.
-/// So the run reads it from any node (`ClusterSource`) and continues the copy in the `BackupDirectory` where the last
-/// run, or an interrupted one, ended. `Restore` writes what the `BackupManifest` names into data directories that are
-/// being formatted. `WaitedLog` is a `CommitLog` for commands, which wait. The commands and the simulator use this; a
+/// Start with `BackupRun`. Below its safe end, a shard's log is immutable and identical on every replica. A run
+/// therefore reads it from any node (`ClusterSource`) and resumes the copy in the `BackupDirectory` where the previous
+/// run ended or was interrupted. `Restore` writes what the `BackupManifest` lists into data directories that are being
+/// formatted. `WaitedLog` is a blocking `CommitLog` for commands. The commands and the simulator use this package; a
 /// running node uses only `ConfirmedEnd`.
 @NullMarked
 package io.trijet.broker.backup;

@@ -19,15 +19,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Creates the first shard's log records for deleting topics or subscription groups, everywhere or on one
-/// broker name.
+/// Creates the first shard's log records that delete topics or subscription groups, in the whole cluster or on one
+/// shard.
 ///
-/// Owned by the first shard's lane. A deletion record ends what its own shard keeps (offsets, locks, messages)
-/// and the config of the whole cluster. Where other broker names keep the topic, the first shard's own part
-/// ends in three records: the config is marked, so that the deletion record leaves it to the others; the
-/// deletion record; and the config without the mark. Nodes that do not know the mark delete the config with
-/// the second and have it again with the third. A leader who finds a mark writes the third: the one before it
-/// died in between.
+/// Owned by the first shard's lane. A deletion record removes its own shard's state (offsets, locks, messages) and the
+/// cluster-wide config. If other shards keep the topic, deleting the first shard's part takes three records: the config
+/// with a mark, so that the deletion record preserves it for the other shards; the deletion record; and the config
+/// without the mark. Nodes that do not understand the mark delete the config at the second record and restore it at the
+/// third. A leader that finds a mark writes the third record, because its predecessor failed in between.
 public final class CatalogDeletions implements Feature {
     private final StateMachine machine;
     private final Supplier<List<String>> names;

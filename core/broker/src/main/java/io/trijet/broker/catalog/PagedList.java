@@ -8,10 +8,10 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Topics or consumer groups that somebody reads page by page.
+/// A list of topics or consumer groups that a client reads page by page.
 ///
-/// The list is made for the first page and kept until the last, or until the catalog changes: made for each page, many
-/// topics would cost their square. Owned by one lane.
+/// The list is built for the first page and cached until the last one, or until the catalog changes: building it for
+/// each page would be quadratic in the number of topics. Owned by one lane.
 public final class PagedList<T> {
     /// `total`: how many there are on all pages.
     public record Page<T>(List<T> entries, int total) {}

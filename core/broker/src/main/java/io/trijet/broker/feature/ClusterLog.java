@@ -8,7 +8,7 @@ import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.StateMachine;
 
-/// Parts of the first shard that are asked and changed by what decides for the whole cluster.
+/// The parts of the first shard that cluster-wide controllers read and modify.
 public record ClusterLog(
         Replication replication,
         ShardLeadership leadership,

@@ -5,7 +5,7 @@ import io.trijet.broker.view.NodeView;
 import io.trijet.replication.Leadership;
 import io.trijet.shard.request.RequestHandlers;
 
-/// A part of one shard's broker: its request handlers and its reactions to changes of the shard. Owned by the
+/// A component of one shard's broker: its request handlers and its reactions to changes of the shard. Owned by the
 /// shard's lane.
 public interface Feature {
     /// Registers its request handlers, if it has any. Called once, before the shard starts.
@@ -26,6 +26,6 @@ public interface Feature {
     /// Adds its part to the node's view.
     default void describe(NodeView.Builder view) {}
 
-    /// The process has one more shard. Told to the features of the first one.
+    /// Called on the first shard's features when a shard is added to the process.
     default void shardAdded() {}
 }

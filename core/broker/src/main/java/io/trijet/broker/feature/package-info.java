@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The contract of a broker's parts, `Feature`: each answers some requests,
-/// and reacts when leadership or log change. Knows none of them.
+/// `Feature`, the interface of a broker's components: each handles some requests and reacts to changes of leadership or
+/// of the log. Depends on none of them.
 @NullMarked
 package io.trijet.broker.feature;
 

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 
-/// Makes a tree out of an expression, by recursive descent (RocketMQ: `SelectorParser.jj`).
+/// A recursive descent parser that builds the tree of an expression (RocketMQ: `SelectorParser.jj`).
 ///
 /// ```
 /// either     = all { OR all }
@@ -120,7 +120,7 @@ final class Parser {
         var test = wanted ? operator : take();
         var part = PARTS.get(test.kind());
         if (part != null)
-            return new HasPart(left, part, expect(Kind.TEXT, "a text in quotes").text(), wanted);
+            return new HasPart(left, part, expect(Kind.TEXT, "a quoted string").text(), wanted);
         if (test.kind() == Kind.BETWEEN) return between(test, left, wanted);
         if (test.kind() == Kind.IN) return oneOf(test, left, wanted);
         throw expected("BETWEEN, IN, CONTAINS, STARTSWITH or ENDSWITH", test);
@@ -154,11 +154,11 @@ final class Parser {
     private Expression oneOf(Token operator, Expression value, boolean wanted) throws BadExpressionException {
         expect(Kind.OPEN, "(");
         var texts = new HashSet<String>();
-        do texts.add(expect(Kind.TEXT, "a text in quotes").text());
+        do texts.add(expect(Kind.TEXT, "a quoted string").text());
         while (skip(Kind.COMMA));
         expect(Kind.CLOSE, "',' or ')'");
         if (!(value instanceof Property property))
-            throw new BadExpressionException(operator.at(), "IN needs the name of a property before it");
+            throw new BadExpressionException(operator.at(), "IN must follow a property name");
         var found = new OneOf(property, texts);
         return wanted ? found : new Not(found);
     }
@@ -211,7 +211,7 @@ final class Parser {
             long number = Long.parseLong(token.text());
             return new Value.Whole(number, number <= Integer.MAX_VALUE);
         } catch (NumberFormatException _) {
-            throw new BadExpressionException(token.at(), token + " is more than " + Long.MAX_VALUE);
+            throw new BadExpressionException(token.at(), token + " is greater than " + Long.MAX_VALUE);
         }
     }
 
@@ -230,7 +230,7 @@ final class Parser {
         if (expression instanceof Property property) return new Bare(property);
         boolean isCondition =
                 expression instanceof Constant constant ? !constant.isOperand() : expression instanceof Condition;
-        if (!isCondition) throw new BadExpressionException(at, "a value stands here where a comparison must");
+        if (!isCondition) throw new BadExpressionException(at, "expected a comparison, found a value");
         return expression;
     }
 
@@ -246,7 +246,7 @@ final class Parser {
         if (hasNull) throw new BadExpressionException(operator.at(), "nothing equals NULL: use IS NULL or IS NOT NULL");
         boolean isMixed =
                 left instanceof Constant(Truth _) && right instanceof Constant(var value) && !(value instanceof Truth);
-        if (isMixed) throw new BadExpressionException(operator.at(), "TRUE and FALSE equal no text and no number");
+        if (isMixed) throw new BadExpressionException(operator.at(), "TRUE and FALSE cannot be compared with a string or a number");
         return new Equal(left, right);
     }
 
@@ -260,7 +260,7 @@ final class Parser {
     private void checkLevels(Token token) throws BadExpressionException {
         if (level + chained > SqlFilter.MOST_LEVELS)
             throw new BadExpressionException(
-                    token.at(), "more than " + SqlFilter.MOST_LEVELS + " levels within each other");
+                    token.at(), "more than " + SqlFilter.MOST_LEVELS + " levels of nesting");
     }
 
     private Token take() throws BadExpressionException {

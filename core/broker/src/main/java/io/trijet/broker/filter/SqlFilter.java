@@ -7,9 +7,9 @@ import java.util.HashMap;
 
 /// A parsed SQL92 expression over message properties (RocketMQ: `SqlFilter`, `SelectorParser.jj`). Immutable.
 ///
-/// It accepts and matches exactly what RocketMQ 5.5.0 does, also where that surprises: `NOT` binds tighter than `=`,
-/// a property is read as the type of number it is compared with, what cannot be compared makes the whole message not
-/// match, and text after a complete expression is ignored.
+/// It accepts and matches exactly what RocketMQ 5.5.0 does, even where that is surprising: `NOT` binds tighter than
+/// `=`, a property is parsed as the type of the number it is compared with, an impossible comparison makes the whole
+/// filter fail to match, and text after a complete expression is ignored.
 public final class SqlFilter {
     /// The expression type of subscriptions by SQL.
     public static final String TYPE = "SQL92";
@@ -22,7 +22,7 @@ public final class SqlFilter {
     public sealed interface Parsed {
         record Good(SqlFilter filter) implements Parsed {}
 
-        /// An invalid filter; `why` tells where the fault is.
+        /// An invalid filter; `why` locates the error.
         record Bad(String why) implements Parsed {}
     }
 
@@ -47,7 +47,7 @@ public final class SqlFilter {
     public static Parsed parse(String text) {
         if (text.length() > MOST_CHARACTERS) {
             return new Parsed.Bad(
-                    "the SQL filter has " + text.length() + " characters, and may have " + MOST_CHARACTERS);
+                    "the SQL filter has " + text.length() + " characters; the maximum is " + MOST_CHARACTERS);
         }
         try {
             var parser = new Parser(text);

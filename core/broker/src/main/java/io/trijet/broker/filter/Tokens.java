@@ -129,7 +129,7 @@ final class Tokens {
         }
         // The last two quotes may also be an end and a beginning.
         if (end < 0) end = pair;
-        if (end < 0) throw new BadExpressionException(from, "the text that begins here has no end: a quote is missing");
+        if (end < 0) throw new BadExpressionException(from, "unterminated string: the closing quote is missing");
         at = end + 1;
         return new Token(Kind.TEXT, source.substring(from + 1, end).replace("''", "'"), from);
     }
@@ -181,7 +181,7 @@ final class Tokens {
             return new Token(kind, sign, from);
         }
         throw new BadExpressionException(
-                from, "'" + Character.toString(source.codePointAt(from)) + "' has no meaning outside of quotes");
+                from, "'" + Character.toString(source.codePointAt(from)) + "' is not allowed outside quotes");
     }
 
     private static boolean isNameStart(char c) {

@@ -66,7 +66,7 @@ sealed interface Value {
         return switch (number) {
             case Whole(long whole, var _) -> whole;
             case Fraction(double fraction) -> fraction;
-            case Text _, Truth _, None _ -> throw new AssertionError(number + " is no number");
+            case Text _, Truth _, None _ -> throw new AssertionError(number + " is not a number");
         };
     }
 

@@ -12,9 +12,9 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Names of the brokers that were registered when this node ended, or shut its clients out, in a file of the data
-/// directory. Until they have registered again, or had the time for it, routes would be incomplete: a consumer that got
-/// such a route would leave the queues of those brokers.
+/// The names of the brokers that were registered when this node stopped or shut out its clients, stored in a file in
+/// the data directory. Until they have registered again, or had time to, routes would be incomplete, and a consumer
+/// that received such a route would drop the queues of those brokers.
 ///
 /// Owned by the first shard's lane.
 final class ExpectedBrokers {
@@ -47,7 +47,8 @@ final class ExpectedBrokers {
         isAwaiting = true;
     }
 
-    /// Whether routes can be told while these are registered. Whoever does not come back in time is forgotten.
+    /// Whether routes can be served with these brokers registered. A broker that does not return in time is
+    /// forgotten.
     boolean areBack(Set<String> registered) {
         if (!isAwaiting) return true;
         boolean isOver = clock.nanos() - sinceNanos >= PATIENCE_NANOS;
@@ -71,7 +72,7 @@ final class ExpectedBrokers {
         try {
             data.replace(FILE, MemorySegment.ofArray(text.getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
-            LOG.warn("the file {} in the data directory is not up to date reason=\"{}\"", FILE, e.toString());
+            LOG.warn("file {} in the data directory is out of date reason=\"{}\"", FILE, e.toString());
         }
     }
 }

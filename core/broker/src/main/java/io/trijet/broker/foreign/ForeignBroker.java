@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// One broker name of another cluster: its processes that are registered, and the queues of its topics. It has at least
-/// one process, or is forgotten.
+/// One broker name of another cluster: its registered processes and the queues of its topics. It is removed when it has
+/// no process left.
 ///
 /// Owned by the first shard's lane.
 final class ForeignBroker {

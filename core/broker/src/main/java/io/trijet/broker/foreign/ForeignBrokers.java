@@ -26,8 +26,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Brokers of other clusters that are registered with this node, with their topics, by RocketMQ's rules
-/// (`RouteInfoManager`). In memory only, and bounded: each node knows those that registered with it.
+/// The brokers of other clusters that are registered with this node, with their topics, following RocketMQ's rules
+/// (`RouteInfoManager`). The table is bounded and in memory only: each node knows only the brokers that registered with
+/// it.
 ///
 /// Owned by the first shard's lane.
 public final class ForeignBrokers {
@@ -45,7 +46,7 @@ public final class ForeignBrokers {
         expected = new ExpectedBrokers(environment.disk(), clock);
     }
 
-    /// Whether all are registered that are to be expected: until then routes are not told.
+    /// Whether all expected brokers are registered; until then no routes are served.
     public boolean areComplete() {
         boolean isOn = config.settings().nameServer().foreignBrokers();
         return !isOn || expected.areBack(brokers.keySet());
@@ -56,7 +57,8 @@ public final class ForeignBrokers {
         expected.await();
     }
 
-    /// Why the broker is not registered; empty if it is. What it told before and leaves out now stays.
+    /// Returns why the registration is rejected; empty on success. What the broker reported earlier and omits now
+    /// is kept.
     Optional<String> register(RegisterBroker request, Connection connection) {
         var replica = request.replica();
         var fault = fault(request);
@@ -100,10 +102,9 @@ public final class ForeignBrokers {
         boolean areNames = Stream.of(replica.broker(), replica.cluster())
                 .allMatch(name -> NAME.matcher(name).matches());
         if (!areNames)
-            return Optional.of("a broker and its cluster have names of 1 to 255 printable characters without blanks");
+            return Optional.of("broker and cluster names must have 1 to 255 printable characters and no spaces");
         if (config.shards().contains(replica.broker()))
-            return Optional.of("this cluster has a broker name " + replica.broker() + " itself: choose other names for"
-                    + " one of both (groups, brokerName)");
+            return Optional.of("this cluster already has a broker name " + replica.broker() + ": rename it in one of the two clusters (groups, brokerName)");
         return Optional.empty();
     }
 
@@ -113,24 +114,23 @@ public final class ForeignBrokers {
                 before.version().stateVersion() > request.topics().version().stateVersion();
         if (isAt(request.replica(), before) || !isEarlier) return Optional.empty();
         return Optional.of(
-                "another broker has taken the place of " + request.replica().address() + ": " + before.address());
+                "another broker has replaced " + request.replica().address() + ": " + before.address());
     }
 
     private Optional<String> limitFault(RegisterBroker request) {
         var name = request.replica().broker();
         var told = request.topics().topics();
         boolean isNew = before(request.replica()).isEmpty();
-        // A change of one topic, from a broker that is not known: it tells all of them within half a minute.
+        // A single-topic update from an unknown broker, which will report all its topics within half a minute.
         if (isNew && told.size() == 1)
-            return Optional.of("broker " + name + " is not registered yet: one topic is not enough");
+            return Optional.of("broker " + name + " is not registered yet: a registration with a single topic is not sufficient");
         int most = config.limits().count(Limit.MAX_FOREIGN_BROKERS);
         if (isNew && processCount() >= most)
-            return Optional.of("there are " + most + " brokers of other clusters already: max-foreign-brokers");
+            return Optional.of("the maximum of " + most + " foreign brokers is reached: max-foreign-brokers");
         var known = Optional.ofNullable(brokers.get(name));
         long added = known.map(broker -> broker.countNew(told)).orElse((long) told.size());
         if (topicCount() + added > mostTopics())
-            return Optional.of("brokers of other clusters would have more than " + mostTopics()
-                    + " topics, counted for each broker name: max-foreign-topics");
+            return Optional.of("foreign brokers would have more than " + mostTopics() + " topics, counted once per broker name: max-foreign-topics");
         return Optional.empty();
     }
 
@@ -196,7 +196,8 @@ public final class ForeignBrokers {
         return lost;
     }
 
-    /// What brokers offer of a topic, told by somebody else than each of them. Others than those here do not count.
+    /// Sets the queues that brokers offer for a topic, as reported by a third party. Unregistered brokers are
+    /// ignored.
     void setQueues(String topic, List<QueueCounts> queues) {
         for (var counts : queues) {
             var broker = brokers.get(counts.brokerName());
@@ -209,7 +210,8 @@ public final class ForeignBrokers {
         return config.limits().count(Limit.MAX_FOREIGN_TOPICS);
     }
 
-    /// From the routes, until a broker tells of a change. Without a cluster: of all.
+    /// Removes the topic from the routes until a broker reports a change. Without a cluster, applies to all
+    /// clusters.
     public void deleteTopic(String topic, Optional<String> cluster) {
         for (var broker : brokers.values())
             if (cluster.isEmpty() || cluster.get().equals(broker.cluster)) broker.topics.remove(topic);

@@ -23,8 +23,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers brokers of other clusters that register here (RocketMQ: `namesrv.processor.DefaultRequestProcessor`), and
-/// forgets those that are gone. Refuses all of them unless `foreign-brokers` is set.
+/// Handles the registrations of brokers of other clusters (RocketMQ: `namesrv.processor.DefaultRequestProcessor`), and
+/// removes brokers that are gone. Rejects all registrations unless `foreign-brokers` is set.
 ///
 /// Owned by the first shard's lane.
 public final class ForeignRegistration implements Feature {
@@ -34,7 +34,7 @@ public final class ForeignRegistration implements Feature {
     private final StateMachine machine;
     private final ForeignBrokers brokers;
     private final boolean isOn;
-    /// Those with a listener that hears when they are closed.
+    /// The connections that have a close listener.
     private final Set<Connection> watched = new HashSet<>();
 
     public ForeignRegistration(ShardContext context, StateMachine machine, ForeignBrokers brokers) {
@@ -69,7 +69,7 @@ public final class ForeignRegistration implements Feature {
             else
                 exchange.refuse(
                         ResponseCode.REQUEST_CODE_NOT_SUPPORTED,
-                        "brokers of other clusters cannot register here: foreign-brokers = true lets them");
+                        "brokers of other clusters cannot register here: set foreign-brokers = true to allow it");
         });
     }
 
@@ -131,7 +131,7 @@ public final class ForeignRegistration implements Feature {
     @Override
     public void everySecond() {
         if (!isOn) return;
-        lost(brokers.expire(), "it was silent for too long");
+        lost(brokers.expire(), "its heartbeat timed out");
         context.meter().set(BrokerMetric.FOREIGN_BROKERS, brokers.processCount());
     }
 

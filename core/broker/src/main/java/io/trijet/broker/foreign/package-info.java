@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Brokers of other clusters that register with this node as with a name server of RocketMQ (`foreign-brokers`), so
-/// that clients can change their name servers before their brokers.
+/// Brokers of other clusters that register with this node as with a RocketMQ name server (`foreign-brokers`), so that
+/// clients can switch name servers before they switch brokers.
 ///
-/// Start with `ForeignBrokers`, the table that routes are made of. `ForeignRegistration` answers the brokers.
+/// Start with `ForeignBrokers`, the table from which routes are built. `ForeignRegistration` handles the brokers'
+/// requests.
 @NullMarked
 package io.trijet.broker.foreign;
 

@@ -29,17 +29,17 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Forms a cluster from nodes whose data directories were formatted one by one: agrees on the list of initial
+/// Forms a cluster from nodes whose data directories were formatted separately: they agree on the list of initial
 /// members before any of them can vote.
 ///
-/// Such a directory has the file `FORMING` until that is decided, and no broker runs on it before: it has
-/// promised nothing to anybody. The member whose name sorts first writes the list of initial members
-/// (`InitialMembers`), once **every** other member has told this very process that it is unformed, too. The
-/// others take the list from whoever has it. So a disk that is lost and formatted again never counts by this
-/// way while one member knows the list; it joins as a directory that must learn first.
+/// Such a directory contains the file `FORMING` until the list is decided. No broker runs on it before that, so it has
+/// made no promises. The member whose name sorts first writes the list (`InitialMembers`) once **every** other member
+/// has reported to this very process that it is also unformed. The others adopt the list from any member that has it.
+/// So while one member knows the list, a disk that was lost and reformatted can never become an initial member this
+/// way; it joins as a learner.
 ///
-/// Runs before the `BrokerNode` and goes on to answer others beside it. Owned by one lane; `waitsFor` is for
-/// any thread. A member of an earlier version never answers: it belongs to a cluster that is formed.
+/// Runs before the `BrokerNode`, and then alongside it to respond to other members. Owned by one lane; `waitsFor` is
+/// thread-safe. A member of an earlier version never responds: it belongs to a cluster that is already formed.
 public final class ClusterForming {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterForming.class);
     private static final String FILE = "FORMING";
@@ -54,7 +54,7 @@ public final class ClusterForming {
     private final Disk disk;
     private final NodeId self;
     private final List<NodeId> members;
-    /// The list that was heard, once the cluster has one.
+    /// The received node list, once the cluster has one.
     private final ClusterNodes nodes;
     private final String directoryId;
     private final Network network;
@@ -243,14 +243,10 @@ public final class ClusterForming {
             else if (!member.equals(self) && (peer == null || !peer.isHeard())) missing.add(member);
         }
         if (!different.isEmpty())
-            waitsFor = "the cluster is not formed yet: the configuration of " + different + " has other members than "
-                    + members + ": use the same on every node";
+            waitsFor = "the cluster is not formed yet: the configuration of " + different + " lists members other than " + members + ": use the same list on every node";
         else if (!missing.isEmpty())
             waitsFor =
-                    "the cluster is not formed yet: " + missing + " cannot be reached. Run 'trijet format' and 'trijet"
-                            + " server' there, too, with the same members, cluster and secret-file. If this directory replaces a"
-                            + " lost one and they run already, run 'trijet format' here again, with --cluster-id ID, which is"
-                            + " clusterId in /v1/node of any of them: no message is in this directory yet";
+                    "the cluster is not formed yet: " + missing + " cannot be reached. Run 'trijet format' and 'trijet server' there too, with the same" + " members, cluster and secret-file. If this directory replaces a lost one and the other" + " nodes are already running, run 'trijet format' here again with --cluster-id ID, where" + " ID is clusterId in /v1/node of any of them; this directory holds no messages yet";
         else waitsFor = "the cluster is being formed: wait";
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Messages between members while a cluster is formed, as UTF-8 text.
+/// The messages that members exchange while forming a cluster, as UTF-8 text.
 ///
 /// ```
 ///  kind question level  [member=directory id ...]
@@ -21,11 +21,11 @@ import java.util.TreeMap;
 ///  FORMED               the initial members, as far as the answering node knows them, and the list of nodes
 /// ```
 ///
-/// The list (`NodeList`) is there once the nodes have changed, which earlier versions never see. It begins with a
+/// The list (`NodeList`) is present once the nodes have changed, which earlier versions never see. It starts with a
 /// number, the first word without `=`.
 ///
-/// `level` is the cluster's feature level as the sender knows it. `question` is a number that the asking process
-/// drew. An answer repeats it: it was given to this process.
+/// `level` is the cluster's feature level as the sender knows it. `question` is a nonce chosen by the requesting
+/// process. A response echoes it, which proves that it was sent to this process.
 record FormingMessage(Kind kind, long question, int level, SortedMap<NodeId, String> members, NodeList nodes) {
     private static final int LONGEST = 65_536;
 

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The initial members of the cluster with their directory ids: a file in each one's data directory, with one
-/// line `node directory id` each. A directory without it, or with another id than in the file, must catch up
-/// before it counts.
+/// The initial members of the cluster with their directory ids: a file in each member's data directory, with one line
+/// `node directory id` per member. A directory without the file, or whose id differs from the listed one, must catch up
+/// before it counts toward a quorum.
 public final class InitialMembers {
     static final String FILE = "FOUNDERS";
 
@@ -43,13 +43,11 @@ public final class InitialMembers {
         root.replace(FILE, MemorySegment.ofArray(text.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
-    /// Refuses a configuration with other members than the cluster's initial ones, because fewer could take
-    /// themselves for a majority. A directory that never belonged to an initial member is not checked.
+    /// Rejects a configuration whose members differ from the cluster's initial ones, because a smaller set could
+    /// mistake itself for a majority. A directory that never belonged to an initial member is not checked.
     public static void check(Set<NodeId> initialMembers, List<NodeId> members) throws IOException {
         if (initialMembers.isEmpty() || initialMembers.equals(Set.copyOf(members))) return;
-        throw new IOException("the data directory belongs to a cluster of " + new TreeSet<>(initialMembers)
-                + ", this node is configured for " + members
-                + ": correct 'members', or use another data directory. Nodes are added with 'trijet node add'");
+        throw new IOException("the data directory belongs to a cluster of " + new TreeSet<>(initialMembers) + ", but this node is configured for " + members + ": correct 'members', or use another data directory. To add nodes, use 'trijet node add'");
     }
 
     /// Empty if this directory never belonged to an initial member.

@@ -11,8 +11,8 @@ import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-/// The cluster's nodes as this one last heard them: a file in its data directory, for the next start. The
-/// cluster's log has them, too, but is read only after the others are connected.
+/// The node list that this node last received, stored in its data directory for the next start. The cluster's log also
+/// has the list, but is read only after the other nodes are connected.
 public final class StoredNodes {
     public static final String FILE = "NODES";
 
@@ -30,7 +30,7 @@ public final class StoredNodes {
         try {
             return NodeList.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new IOException("file " + FILE + " is damaged: " + e.getMessage(), e);
+            throw new IOException("file " + FILE + " is corrupt: " + e.getMessage(), e);
         }
     }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Forms a cluster of nodes that were formatted one by one, before any of them votes. Start with `ClusterForming`.
-/// No handler and no log is open at that time, so nothing of them is imported.
+/// Forms a cluster from nodes that were formatted separately, before any of them votes. Start with `ClusterForming`. No
+/// handler exists and no log is open at that point, so this package imports neither.
 @NullMarked
 package io.trijet.broker.forming;
 

@@ -47,7 +47,7 @@ public final class Assignments implements Feature {
         var query = request.query();
         var onEach = topics.onEach(query.topic());
         if (onEach.isEmpty()) {
-            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "there is no topic " + query.topic());
+            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + query.topic());
             return;
         }
         var queues = new ArrayList<MessageQueue>();
@@ -67,7 +67,7 @@ public final class Assignments implements Feature {
         } else {
             exchange.refuse(
                     ResponseCode.INVALID_PARAMETER,
-                    "strategy " + query.strategy() + " is not known here; use AVG or AVG_BY_CIRCLE");
+                    "strategy " + query.strategy() + " is not supported; use AVG or AVG_BY_CIRCLE");
         }
     }
 
@@ -109,9 +109,9 @@ public final class Assignments implements Feature {
     private void setMode(CatalogRequest.SetRequestMode request, Exchange exchange) {
         var setting = request.setting();
         if (Names.isRetryTopic(setting.topic())) {
-            exchange.refuse(ResponseCode.NO_PERMISSION, "a retry topic is asked for like its group's other topics");
+            exchange.refuse(ResponseCode.NO_PERMISSION, "the request mode of a retry topic cannot be set: it follows that of its group's other" + " topics");
         } else if (topics.onEach(setting.topic()).isEmpty()) {
-            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "there is no topic " + setting.topic());
+            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + setting.topic());
         } else {
             modes.set(setting, exchange);
         }

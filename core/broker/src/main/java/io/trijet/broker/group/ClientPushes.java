@@ -15,10 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Sends requests to clients on their own connections and receives the answers.
+/// Sends requests to clients over their own connections and receives the responses.
 ///
-/// Owned by the shard's lane. The callback is called once: with the answer, or with nothing if the client did
-/// not answer in time.
+/// Owned by the shard's lane. The callback is called once: with the response, or with empty on a timeout.
 public final class ClientPushes {
     /// Maximum number of requests that wait for an answer.
     static final int MAX_WAITING = 10_000;
@@ -37,7 +36,7 @@ public final class ClientPushes {
 
     /// Sends a request without waiting for an answer.
     void tell(Connection connection, Push push) {
-        assert push.isOneWay() : "push " + push.code() + " expects an answer";
+        assert push.isOneWay() : "push " + push.code() + " expects a response";
         connection.push(FrameCodec.encodePush(push, ++lastOpaque));
     }
 

@@ -25,9 +25,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Answers queries for the members of consumer groups and for producers, on whichever node they registered.
+/// Handles queries for the members of consumer groups and for producers, on whichever node they registered.
 ///
-/// Owned by the first shard's lane; changes nothing.
+/// Owned by the first shard's lane; read-only.
 public final class ClientQueries implements Feature {
     private final ClientRegistry registry;
     private final ClusterClients known;

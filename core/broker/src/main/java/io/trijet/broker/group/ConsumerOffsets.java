@@ -25,11 +25,11 @@ import java.util.function.Supplier;
 
 /// The committed offset of each consumer group in each queue (RocketMQ: `ConsumerOffsetManager`).
 ///
-/// Owned by the shard's lane. On the leader an offset goes into the log with the next batch, and what it tells
-/// a consumer is safe: whoever leads next tells no less. Where leaders are made by an operator, a follower
-/// without one remembers what consumers tell it: that is logged if this node is made the leader, and else told
-/// to the one that comes (`ProgressForwarder`). Where members elect, nobody but a leader answers for progress:
-/// a member that has just started may know of much less than was safe.
+/// Owned by the shard's lane. On the leader, an offset is logged with the next batch, and any offset returned to a
+/// consumer is safe: no later leader returns a lower one. In modes where an operator appoints leaders, a follower
+/// without a leader remembers the offsets that consumers commit; they are logged if this node is promoted, and
+/// otherwise forwarded to the new leader (`ProgressForwarder`). In modes with elections, only the leader serves
+/// offsets, because a member that has just started may be far behind what was safe.
 public final class ConsumerOffsets {
     /// What a leaderless follower remembers at most; consumers commit again every 5 s.
     static final int MAX_REMEMBERED = 100_000;
@@ -71,7 +71,8 @@ public final class ConsumerOffsets {
         return Optional.empty();
     }
 
-    /// The same from a follower that heard it while nobody led: the consumer may have gone on here since then.
+    /// The same, for an offset that a follower received while there was no leader: the consumer may have advanced
+    /// here since.
     Optional<String> commitIfFurther(String group, QueueKey queue, long queueOffset) {
         var known = committed(group, queue);
         boolean isFurther = known.isEmpty() || queueOffset > known.getAsLong();
@@ -95,23 +96,23 @@ public final class ConsumerOffsets {
         return taken ? reset : OptionalLong.empty();
     }
 
-    /// Passes what `look` finds on to `tell` once it can't be taken back any more: this node surely led when it
-    /// was asked, and the progress that it knew is safe. Where no replica makes anything safe, what is known
-    /// must do.
+    /// Passes the result of `look` to `tell` once it can no longer be reverted: this node was certainly the leader
+    /// at the time of the request, and the progress that it knew is safe. If no replica can make anything safe, the
+    /// known state is used as it is.
     <T> void whenLasting(Exchange exchange, Supplier<T> look, Consumer<T> tell) {
         replication.confirmLead(
                 () -> exchange.guard(() -> whenSafe(exchange, look, tell)),
-                () -> exchange.abandon("this node does not lead any more, and may know less than the leader"));
+                () -> exchange.abandon("this node is no longer the leader, and its offsets may be stale"));
     }
 
     private <T> void whenSafe(Exchange exchange, Supplier<T> look, Consumer<T> tell) {
         if (!appender.isOpen()) {
             if (exchange.request().command().needsLeader()) exchange.askAgain();
-            else exchange.refuse(ResponseCode.SYSTEM_ERROR, "leadership begins or ends here: ask again in a moment");
+            else exchange.refuse(ResponseCode.SYSTEM_ERROR, "leadership is changing on this node: retry shortly");
             return;
         }
         if (!waiting.hasRoom(0)) {
-            exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too much waits to become safe; ask again");
+            exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many requests are waiting for replication; try again");
             return;
         }
         machine.flushOffsets();

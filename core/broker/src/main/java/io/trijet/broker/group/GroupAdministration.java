@@ -32,7 +32,7 @@ import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Handles requests to create, change, list and delete subscription groups, each on the requested broker name.
+/// Handles requests to create, update, list and delete subscription groups, each on the requested shard.
 ///
 /// Owned by the first shard's lane.
 public final class GroupAdministration implements Feature {
@@ -120,13 +120,11 @@ public final class GroupAdministration implements Feature {
         if (catalog().groupCount() + added > config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS)) {
             exchange.refuse(
                     ResponseCode.SYSTEM_ERROR,
-                    "max-subscription-groups = " + config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS)
-                            + " is reached; raise it, or delete groups that nobody uses");
+                    "max-subscription-groups = " + config.limits().count(Limit.MAX_SUBSCRIPTION_GROUPS) + " is reached; raise it, or delete unused groups");
         } else if (!groups.hasRoomForRetryTopics(configs)) {
             exchange.refuse(
                     ResponseCode.SYSTEM_ERROR,
-                    "max-topics = " + config.limits().count(Limit.MAX_TOPICS)
-                            + " leaves no room for the retry topics; raise it, or delete topics that nobody uses");
+                    "max-topics = " + config.limits().count(Limit.MAX_TOPICS) + " leaves no room for the retry topics; raise it, or delete unused topics");
         } else if (configs.isEmpty()) {
             exchange.answer(Response.ok());
         } else {
@@ -152,7 +150,7 @@ public final class GroupAdministration implements Feature {
             return Optional.of("retryMaxTimes must be -1 or more, was " + group.maxRetries());
         }
         return group.retryPolicy()
-                .flatMap(_ -> level.refusal(FeatureLevel.SESSIONS, "groups with a retry policy of their own"));
+                .flatMap(_ -> level.refusal(FeatureLevel.SESSIONS, "groups with their own retry policy"));
     }
 
     private void describe(CatalogRequest.DescribeGroup request, Exchange exchange) {
@@ -160,7 +158,7 @@ public final class GroupAdministration implements Feature {
         var config = groups.find(request.group(), scope);
         if (config == null) {
             exchange.refuse(
-                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "there is no subscription group " + request.group());
+                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + request.group());
         } else {
             exchange.answer(Response.ok(config.encode()));
         }

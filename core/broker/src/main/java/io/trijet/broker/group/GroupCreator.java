@@ -13,8 +13,8 @@ import io.trijet.shard.route.RequestRouter;
 import java.util.Collection;
 import java.util.List;
 
-/// Creates the groups of a consumer that registers, at whichever node it does: a version 5 client, or one behind a load
-/// balancer, may never talk to the leader. Owned by the first shard's lane.
+/// Creates the groups of a consumer on whichever node it registers: a version 5 client, or one behind a load balancer,
+/// may never contact the leader. Owned by the first shard's lane.
 public record GroupCreator(
         ShardContext context,
         SubscriptionGroups groups,

@@ -28,10 +28,9 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers tools' queries for the progress of consumer groups in this group's queues.
+/// Handles tools' queries for the progress of consumer groups in this shard's queues.
 ///
-/// Owned by the shard's lane; changes nothing. A follower reports what it knows, which may be less than the
-/// leader does.
+/// Owned by the shard's lane; read-only. A follower reports its own state, which may lag behind the leader's.
 public final class GroupProgress implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(GroupProgress.class);
 

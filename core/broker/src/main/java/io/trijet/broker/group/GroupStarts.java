@@ -22,12 +22,12 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Tells a queue that was added after a consumer group started from one that the group has only not reached yet. A new
-/// group may skip the history of a queue; in a queue that was added later it must not skip anything.
+/// Distinguishes a queue that was added after a consumer group started from one that the group has merely not reached
+/// yet. A new group may skip the history of a queue, but must not skip anything in a queue that was added later.
 ///
-/// Owned by the shard's lane. When a group first asks a shard where to start in a topic, the shard records how many
-/// queues the topic has on every shard. The earliest record counts, whichever shard has it. A group that has offsets
-/// without such a record started before every queue in which it has none.
+/// Owned by the shard's lane. When a group first asks a shard where to start in a topic, the shard records the topic's
+/// queue count on every shard. The earliest record applies, whichever shard has it. A group that has offsets but no
+/// such record is taken to have started before every queue in which it has no offset.
 public final class GroupStarts {
     /// A field of `QUERY_CONSUMER_OFFSET` with a shard's number. That shard asks how many queues it had at the group's
     /// start.
@@ -132,7 +132,7 @@ public final class GroupStarts {
     /// The answer to the shard whose number is `askedBy`.
     Response answer(String group, String topic, String askedBy) {
         var shard = number(askedBy);
-        if (shard.isEmpty()) return Response.refuse(ResponseCode.INVALID_PARAMETER, QUEUES_OF_SHARD + " is no number");
+        if (shard.isEmpty()) return Response.refuse(ResponseCode.INVALID_PARAMETER, QUEUES_OF_SHARD + " is not a number");
         int count = queueCountAtStart(group, topic, shard.getAsInt()).orElse(NONE_ADDED);
         return Response.ok(Fields.builder().add("queueCount", count).build());
     }

@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
 /// Handles clients' heartbeats: registers clients, and notifies the members of a consumer group when it
 /// changes.
 ///
-/// Owned by the first shard's lane. Clients on other nodes count like those registered here. All changes of
-/// one pass are notified once.
+/// Owned by the first shard's lane. Clients on other nodes count like those registered here. All changes of one pass
+/// result in a single notification.
 public final class HeartbeatHandler implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatHandler.class);
     private static final long SCAN_NANOS = 10_000_000_000L;

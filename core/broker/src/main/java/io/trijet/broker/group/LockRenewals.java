@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 
 /// The last lock request of the owner of each locked queue.
 ///
-/// Owned by the shard's lane. Locks are also deleted with their topic or consumer group, without a notice
-/// here: whenever the number of entries has doubled, those of deleted locks are dropped.
+/// Owned by the shard's lane. Locks are also deleted with their topic or consumer group, without notifying this class,
+/// so the entries of deleted locks are purged whenever the number of entries has doubled.
 final class LockRenewals {
     static final int LEAST_KEPT = 1024;
 

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides which client may lock a queue for ordered consumption.
 ///
-/// An owner keeps its queue for `EXPIRY_NANOS` after it last asked; it believes in its own lock for half of
-/// that (RocketMQ: `ProcessQueue.REBALANCE_LOCK_MAX_LIVE_TIME`), so nobody else gets the queue while it may
-/// still consume.
+/// An owner keeps its queue for `EXPIRY_NANOS` after its last request. The client considers its lock valid for half
+/// that time (RocketMQ: `ProcessQueue.REBALANCE_LOCK_MAX_LIVE_TIME`), so no other client gets the queue while it may
+/// still be consuming.
 final class LockRule {
     /// RocketMQ: `RebalanceLockManager.REBALANCE_LOCK_MAX_LIVE_TIME`.
     static final long EXPIRY_NANOS = 60_000_000_000L;

@@ -42,8 +42,9 @@ import org.slf4j.LoggerFactory;
 /// Handles requests about offsets: a group's progress, a queue's minimum and maximum, search by time, and
 /// resets.
 ///
-/// Owned by the shard's lane. "Not found" makes a client start by its own rule, perhaps at the end: it is said
-/// of a group that never consumed the queue, where that skips nothing (`StartOffsetRule`, `GroupStarts`).
+/// Owned by the shard's lane. "Not found" makes a client start by its own policy, possibly at the end, so it is
+/// returned only for a group that never consumed the queue, and only if that skips nothing (`StartOffsetRule`,
+/// `GroupStarts`).
 public final class OffsetHandler implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetHandler.class);
     /// As a timestamp of request 222: the end of the queue.
@@ -158,7 +159,7 @@ public final class OffsetHandler implements Feature {
             case StartOffsetRule.Unknown() ->
                 exchange.refuse(
                         ResponseCode.SYSTEM_ERROR,
-                        "nobody leads who knows where group " + request.group() + " begins in " + queue);
+                        "no leader is available to determine where group " + request.group() + " starts in " + queue);
         }
     }
 
@@ -180,8 +181,7 @@ public final class OffsetHandler implements Feature {
         if (firstAdded.isEmpty())
             exchange.refuse(
                     ResponseCode.SYSTEM_ERROR,
-                    "where group " + group + " starts in " + queue
-                            + " depends on a broker name that does not answer; ask again");
+                    "the start offset of group " + group + " in " + queue + " depends on a broker name that is not responding; try again");
         else if (queue.queueId() >= firstAdded.getAsInt()) exchange.answer(offset(queues.minOffset(queue)));
         else notFound(group, queue, exchange);
     }
@@ -193,7 +193,7 @@ public final class OffsetHandler implements Feature {
     private void update(ConsumerRequest.UpdateConsumerOffset request, Exchange exchange) {
         if (groups.find(request.group()) == null) {
             exchange.refuse(
-                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "there is no subscription group " + request.group());
+                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + request.group());
         } else if (request.queueOffset() < 0) {
             exchange.refuse(ResponseCode.INVALID_PARAMETER, "offset " + request.queueOffset() + " is negative");
         } else if (exists(request.topic(), request.queueId(), exchange) && !isForTheLeader(exchange)) {
@@ -242,15 +242,15 @@ public final class OffsetHandler implements Feature {
         else whenCertain(exchange, () -> read(exchange, queue, search));
     }
 
-    /// An operator moves a group: each queue's offset is logged, and until the consumers were told, their
-    /// commits are ignored.
+    /// Resets a group's offsets for an operator: each queue's offset is logged, and the consumers' commits are
+    /// ignored until they have been notified.
     private void reset(CatalogRequest.ResetOffset request, Exchange exchange) {
         var topic = parts.topics.find(request.topic());
         if (!groups.exists(request.group())) {
             exchange.refuse(
-                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "there is no subscription group " + request.group());
+                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + request.group());
         } else if (topic == null) {
-            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "there is no topic " + request.topic());
+            exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + request.topic());
         } else if (request.queueId().isPresent()
                 && !hasQueue(topic, request.queueId().getAsInt())) {
             refuseQueue(request.topic(), request.queueId().getAsInt(), topic, exchange);
@@ -264,7 +264,7 @@ public final class OffsetHandler implements Feature {
                     exchange.refuse(ResponseCode.SYSTEM_BUSY, fault.get());
                     return;
                 }
-                LOG.info("node={} offsets are reset: {}", node, targets);
+                LOG.info("node={} offsets reset: {}", node, targets);
                 parts.changes.make(
                         new StateChange.OffsetsReset(targets),
                         exchange,
@@ -297,15 +297,15 @@ public final class OffsetHandler implements Feature {
         return new QueueOffsets(table);
     }
 
-    /// True if another node leads, or will soon: what it is told here would be lost, what is known here may be
-    /// old. The exchange is answered then.
+    /// True if another node is the leader, or soon will be: a commit here would be lost, and the local state may be
+    /// stale. In that case the exchange has been answered.
     private boolean isForTheLeader(Exchange exchange) {
         boolean isForAnother =
                 replication.leadership() instanceof Leadership.Following && !offsets.answersWithoutLeader();
         if (isForAnother)
             exchange.refuse(
                     ResponseCode.SYSTEM_ERROR,
-                    "the progress of groups is kept by the leader, and this is not the leader");
+                    "consumer offsets are kept by the leader, and this node is not the leader");
         return isForAnother;
     }
 
@@ -317,8 +317,8 @@ public final class OffsetHandler implements Feature {
         exchange.refuse(
                 ResponseCode.SYSTEM_ERROR,
                 leads
-                        ? "where the queues end is not known yet: the leader's term has only begun; ask again"
-                        : "where the queues end is known to the leader only, and this is not the leader");
+                        ? "the queues' end offsets are not known yet: the leader's term has just begun; try again"
+                        : "only the leader knows the queues' end offsets, and this node is not the leader");
         return false;
     }
 
@@ -326,13 +326,13 @@ public final class OffsetHandler implements Feature {
     private void whenCertain(Exchange exchange, Runnable answer) {
         parts.leadership.whenCertain(
                 () -> exchange.guard(answer),
-                () -> exchange.abandon("this node does not lead any more, and may know less than the leader"));
+                () -> exchange.abandon("this node is no longer the leader, and its offsets may be stale"));
     }
 
     /// True if the queue may be asked about; else the exchange is answered.
     private boolean exists(String name, int queueId, Exchange exchange) {
         var topic = parts.topics.find(name);
-        if (topic == null) exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "there is no topic " + name);
+        if (topic == null) exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + name);
         else if (!hasQueue(topic, queueId)) refuseQueue(name, queueId, topic, exchange);
         else return true;
         return false;

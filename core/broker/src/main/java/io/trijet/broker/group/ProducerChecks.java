@@ -27,11 +27,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Asks one producer of a group for the outcome of its transaction: one that is connected here, or else one of
+/// Asks one producer of a group for the outcome of its transaction: a producer connected to this node, or else one on
 /// another node, to which the half message is sent.
 ///
-/// Owned by the first shard's lane. Nothing is asked again here. A member of an earlier version does not
-/// listen on this channel.
+/// Owned by the first shard's lane. Never retries. A member of an earlier version does not listen on this channel.
 public final class ProducerChecks implements Feature {
     /// No group can have this name.
     static final String CHANNEL = "transaction checks";

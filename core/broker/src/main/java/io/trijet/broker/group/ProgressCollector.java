@@ -54,7 +54,7 @@ final class ProgressCollector {
         else
             whenDone.accept(Response.refuse(
                     ResponseCode.SYSTEM_ERROR,
-                    "the groups consume more than " + MOST_QUEUES + " queues here: ask for one group at a time"));
+                    "the groups consume more than " + MOST_QUEUES + " queues of this broker name: query one group at a time"));
     }
 
     private void add(String group) throws IOException {

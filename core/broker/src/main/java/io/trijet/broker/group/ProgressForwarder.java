@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
-/// Forwards progress that consumers told this follower while nobody led to the leader that has come.
+/// Forwards to a new leader the offsets that consumers committed to this follower while there was no leader.
 ///
-/// Owned by the shard's lane. It begins once this log has a record of the leader's term: had the leader lacked
-/// messages that were consumed here, they would have been cut by then and this progress with them. The leader
-/// is asked first, so that a consumer which has told it more meanwhile is not set back. What cannot be told is
-/// tried again while somebody leads.
+/// Owned by the shard's lane. Forwarding starts once this log has a record of the leader's term: if the leader lacked
+/// messages that were consumed here, they have been truncated by then, and these offsets with them. The leader is
+/// queried first, so that a consumer that has since committed a higher offset there is not set back. Failed commits are
+/// retried while there is a leader.
 final class ProgressForwarder {
     /// A field of ours in request 15: an offset that is no further than the leader's is ignored.
     static final String IF_FURTHER = "trijetIfFurther";
@@ -60,7 +60,7 @@ final class ProgressForwarder {
         if (!waiting.isEmpty()) awaitLeadersLog(round, term);
     }
 
-    /// Nobody leads any more: returns what was not told.
+    /// Called when there is no leader any more. Returns the offsets that were not forwarded.
     Map<OffsetKey, Long> end() {
         stop();
         var rest = new LinkedHashMap<>(waiting);

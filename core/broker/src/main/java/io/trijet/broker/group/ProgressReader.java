@@ -18,8 +18,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Computes how far consumer groups are in the queues of one broker name, in messages and in time. Owned by
-/// the shard's lane; changes nothing.
+/// Computes the progress of consumer groups in the queues of one shard, in messages and in time. Owned by the shard's
+/// lane; read-only.
 final class ProgressReader {
     private final ShardContext context;
     private final GroupProgress.Sources sources;

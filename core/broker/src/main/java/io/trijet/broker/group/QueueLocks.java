@@ -36,14 +36,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Locks of queues for ordered consumption, one client per queue (RocketMQ: `RebalanceLockManager`).
+/// Queue locks for ordered consumption, one client per queue (RocketMQ: `RebalanceLockManager`).
 ///
-/// The owner is broker state, safe before it is told; when it last asked is known to the leader only. A new
-/// leader takes every owner as renewed when its leadership begins, so that a queue whose owner lives is not
-/// given away. Owned by the shard's lane.
+/// A lock's owner is broker state and is safe before the lock is granted; the time of its last renewal is known only to
+/// the leader. A new leader treats every lock as renewed at the start of its leadership, so that the queue of a live
+/// owner is not reassigned. Owned by the shard's lane.
 public final class QueueLocks implements Feature {
-    /// A client waits a second for the answer and closes its connection if there is none: it is told what is
-    /// certain.
+    /// A client closes its connection if it gets no response within a second, so after this time it is sent the
+    /// locks that are certain.
     static final long PATIENCE_NANOS = 700_000_000L;
 
     /// Queues that one request may name.
@@ -118,19 +118,18 @@ public final class QueueLocks implements Feature {
 
     private static Optional<String> fault(QueueLockRequest asked) {
         if (asked.queues().size() > MOST_AT_ONCE)
-            return Optional.of(asked.queues().size() + " queues in one request; at most " + MOST_AT_ONCE
-                    + " are locked at once: ask again for the others");
+            return Optional.of(asked.queues().size() + " queues in one request; at most " + MOST_AT_ONCE + " can be locked at once: request the others separately");
         return NameRules.clientIdFault(asked.clientId());
     }
 
     /// This node surely leads: nobody else has given these queues away.
     private void lockHere(QueueLockRequest asked, Exchange exchange) {
         if (!leadership.isHere()) {
-            exchange.abandon("leadership is handed over");
+            exchange.abandon("leadership is being transferred");
             return;
         }
         if (parts.catalog.get().group(asked.group()) == null) {
-            exchange.refuse(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "there is no group " + asked.group());
+            exchange.refuse(ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "group does not exist: " + asked.group());
             return;
         }
         var held = new ArrayList<MessageQueue>();
@@ -150,7 +149,7 @@ public final class QueueLocks implements Feature {
         else if (wanted.isEmpty() || !held.isEmpty()) exchange.answer(locked(held));
         else
             exchange.refuse(
-                    ResponseCode.SYSTEM_BUSY, "there are " + maxLocks() + " locked queues already: max-queue-locks");
+                    ResponseCode.SYSTEM_BUSY, "the maximum of " + maxLocks() + " locked queues is reached: max-queue-locks");
     }
 
     /// Only a queue that nobody owned needs room.

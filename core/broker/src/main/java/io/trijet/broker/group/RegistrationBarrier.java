@@ -8,12 +8,12 @@ import io.trijet.shard.request.Exchange;
 import io.trijet.shard.request.PendingRoom;
 import java.time.Duration;
 
-/// Delays answers until the clients registered on other nodes are known: a list of members that lacks some
-/// makes those give up their queues. Only where leaders change by themselves, so that a node that has just
-/// come is asked at once.
+/// Delays responses until the clients registered on other nodes are known, because consumers missing from a member list
+/// give up their queues. Applies only in modes with automatic failover, where a node receives queries as soon as it has
+/// started.
 ///
-/// Owned by the lane of the group that made it. Bounded by the node's room for parked requests, and in time:
-/// then what is known must do.
+/// Owned by the lane of the shard that created it. Bounded by the node's capacity for parked requests and by a timeout,
+/// after which the response uses what is known.
 public final class RegistrationBarrier {
     private static final long LOOK_NANOS = Duration.ofMillis(50).toNanos();
 
@@ -34,7 +34,7 @@ public final class RegistrationBarrier {
         return context.config().electsLeaders() && !memberships.isComplete();
     }
 
-    /// Runs `answer` now, or when the others have told. There is room for no more: now.
+    /// Runs `answer` now, or once the other nodes have reported. Runs it now if no more requests can be parked.
     public void whenKnown(Exchange exchange, Runnable answer) {
         if (!areMissing() || !parked.take(0)) answer.run();
         else look(exchange, answer, context.clock().nanos() + patienceNanos);

@@ -27,17 +27,17 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Exchanges client registrations with the other nodes, so that every node can answer for all clients.
+/// Exchanges client registrations with the other nodes, so that every node can respond about all clients.
 ///
-/// Owned by the first shard's lane. What one pass changes is told once. Every second a node says how far it
-/// has told; who has missed something asks for everything. What a node told holds until it tells otherwise, or
-/// is DOWN.
+/// Owned by the first shard's lane. The changes of one pass are sent together. Every second a node announces its
+/// sequence number; a node that has missed an update requests the full state. A node's report is valid until it sends
+/// another or is DOWN.
 public final class RegistrationExchange implements Feature {
     private static final long BEAT_NANOS = 1_000_000_000L;
     private static final long ASK_PAUSE_NANOS = 200_000_000L;
-    /// How long a node that has just started waits for others it has not heard of.
+    /// How long a node that has just started waits for nodes from which it has received nothing.
     private static final long PATIENCE_NANOS = 2_000_000_000L;
-    /// One message; a client that alone takes more than a JSON text may is not told of.
+    /// The size of one message. A client that by itself exceeds the limit for a JSON text is not propagated.
     private static final int PART_BYTES = 1 << 20;
     private static final int MAX_ENTRY_BYTES = 3 << 20;
 
@@ -101,7 +101,7 @@ public final class RegistrationExchange implements Feature {
         for (var node : others) peers.computeIfAbsent(node, _ -> new Peer());
     }
 
-    /// Hears which consumer groups are not what they were because of what other nodes told.
+    /// Registers a listener for the consumer groups that changed because of other nodes' reports.
     void onChange(Consumer<SortedSet<String>> listener) {
         whenChanged = listener;
     }

@@ -14,15 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Messages between nodes about their registered clients, as JSON: a client is written as its own heartbeat.
+/// Messages between nodes about their registered clients, as JSON: a client is encoded as its own heartbeat.
 ///
-/// `boot` names the process that tells and `sequence` counts what it told: who missed something asks for
-/// everything.
+/// `boot` identifies the sending process and `sequence` counts its updates; a node that detects a gap requests the full
+/// state.
 record RegistrationMessage(Kind kind, long boot, long sequence, int part, int parts, List<Entry> entries) {
     enum Kind {
         /// How far the sender has come.
         HEAD,
-        /// Tell me everything.
+        /// Requests the full state.
         ASK,
         /// One part of everything.
         WHOLE,

@@ -31,8 +31,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Relays requests to connected clients and their answers back: a consumer's status, consuming one message
-/// directly, and the replies of request/reply messages.
+/// Relays requests to connected clients, and their responses back: a consumer's status, consuming one message directly,
+/// and the replies of request/reply messages.
 ///
 /// Owned by the shard's lane. A reply is sent to its client and not stored.
 public final class RelayedRequests implements Feature {
@@ -107,13 +107,13 @@ public final class RelayedRequests implements Feature {
     private static void refuseMessage(AdminRequest.ConsumeDirectly request, Exchange exchange) {
         exchange.refuse(
                 ResponseCode.SYSTEM_ERROR,
-                "there is no message " + request.messageId().orElse(""));
+                "message does not exist: " + request.messageId().orElse(""));
     }
 
     private void relay(Connection consumer, Push push, Exchange exchange) {
         boolean asked = pushes.ask(consumer, push, TOOL_NANOS, answer -> {
             if (answer.isPresent()) exchange.answer(answer.get());
-            else exchange.refuse(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not answer in time");
+            else exchange.refuse(ResponseCode.CONSUME_MSG_TIMEOUT, "the consumer did not respond in time");
         });
         if (!asked) refuseBusy(exchange);
     }
@@ -180,13 +180,13 @@ public final class RelayedRequests implements Feature {
         var clientId = message.properties().get(PropertyNames.REPLY_TO_CLIENT).orElse("");
         var requester = registry.connectionOf(clientId);
         if (requester == null) {
-            exchange.refuse(ResponseCode.SYSTEM_ERROR, "the client '" + clientId + "' that asked is not connected");
+            exchange.refuse(ResponseCode.SYSTEM_ERROR, "the requesting client '" + clientId + "' is not connected");
             return;
         }
         var push = Push.reply(message, WireHost.of(exchange.connection().remote()), storeHost, clock.wallMillis());
         boolean asked = pushes.ask(requester, push, CLIENT_NANOS, answer -> {
             if (answer.isPresent() && answer.get().code() == ResponseCode.SUCCESS) exchange.answer(replied(message));
-            else exchange.refuse(ResponseCode.SYSTEM_ERROR, "the client '" + clientId + "' did not take the reply");
+            else exchange.refuse(ResponseCode.SYSTEM_ERROR, "the client '" + clientId + "' did not accept the reply");
         });
         if (!asked) refuseBusy(exchange);
     }
@@ -217,6 +217,6 @@ public final class RelayedRequests implements Feature {
     private static void refuseBusy(Exchange exchange) {
         exchange.refuse(
                 ResponseCode.SYSTEM_BUSY,
-                ClientPushes.MAX_WAITING + " questions to clients wait for answers; try again");
+                ClientPushes.MAX_WAITING + " requests to clients are waiting for responses; try again");
     }
 }

@@ -14,7 +14,7 @@ import io.trijet.shard.state.StateProposals;
 /// Table of the consumer groups that pop a topic's messages instead of pulling them,
 /// as set by `mqadmin setConsumeMode` (RocketMQ: `MessageRequestModeManager`).
 ///
-/// Kept among the cluster's key values. Owned by the first shard's lane.
+/// Stored in the cluster's key-value table. Owned by the first shard's lane.
 public final class RequestModes {
     private static final String NAMESPACE = "trijet.request-mode";
 
@@ -35,7 +35,7 @@ public final class RequestModes {
 
     void set(RequestModeSetting setting, Exchange exchange) {
         var key = key(setting.group(), setting.topic());
-        var tooEarly = level.refusal(FeatureLevel.POP, "consumers that pop");
+        var tooEarly = level.refusal(FeatureLevel.POP, "POP consumers");
         if (setting.mode() == RequestMode.PULL)
             changes.make(new StateChange.KeyValueDeleted(NAMESPACE, key), exchange, Response.ok());
         else if (tooEarly.isPresent()) exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
@@ -44,7 +44,7 @@ public final class RequestModes {
                     new StateChange.KeyValuePut(NAMESPACE, key, setting.mode().name()), exchange, Response.ok());
     }
 
-    /// No name contains a blank.
+    /// Names never contain a space.
     private static String key(String group, String topic) {
         return group + " " + topic;
     }

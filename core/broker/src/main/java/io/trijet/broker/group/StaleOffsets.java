@@ -14,12 +14,12 @@ import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.OptionalLong;
 
-/// Finds consumers whose queue offsets may count messages that a forced recovery has lost. Owned by the shard's lane.
+/// Detects consumers whose queue offsets may count messages lost in a forced recovery. Owned by the shard's lane.
 ///
-/// The queues go on where the surviving log ends, so such a consumer would skip the new messages below its offset.
-/// An offset cannot say which messages it counts. So while `RecoveryStatus.checkedFrom` is present, one is believed
-/// only if it is not above the queue's end at that position, the group's committed offset, or what this node has given
-/// to the same connection. Forgetting the latter makes a consumer repeat messages, never skip one.
+/// The queues continue where the surviving log ends, so such a consumer would skip the new messages below its offset.
+/// An offset does not reveal which messages it counts. So while `RecoveryStatus.checkedFrom` is present, an offset is
+/// trusted only if it is not above the queue's end at that position, the group's committed offset, or what this node
+/// has returned on the same connection. Forgetting the last of these makes a consumer repeat messages, never skip one.
 public final class StaleOffsets {
     static final int MAX_READERS = 100_000;
 
@@ -43,7 +43,7 @@ public final class StaleOffsets {
         this.meter = meter;
     }
 
-    /// False except for a while after a forced recovery. Tools read where they like.
+    /// False except for some time after a forced recovery. Tools may read at any offset.
     public boolean areSought(String group) {
         var recovery = replication.recovery();
         if (recovery.checkedFrom().isEmpty() || recovery.generation().id() != generationId) given.clear();
@@ -64,7 +64,7 @@ public final class StaleOffsets {
         return OptionalLong.of(Math.max(committed.orElse(forked), queues.minOffset(reader.queue)));
     }
 
-    /// The reader, whose offset was believed, has been told to go on at `nextOffset`.
+    /// Records that the reader, whose offset was trusted, was given `nextOffset` to continue at.
     public void gave(Reader reader, long nextOffset) {
         given.putLast(reader, Math.max(nextOffset, given.getOrDefault(reader, 0L)));
         if (given.size() > MAX_READERS) given.pollFirstEntry();

@@ -3,7 +3,7 @@ package io.trijet.broker.group;
 
 import io.trijet.protocol.body.ConsumeFrom;
 
-/// Decides where a consumer group without progress begins in a queue. Pure.
+/// Decides where a consumer group without a committed offset starts in a queue. Pure.
 sealed interface StartOffsetRule {
     /// The queue's offsets, and whether it still has every message that it ever got.
     record Range(long min, long max, boolean isWhole) {}
@@ -19,10 +19,10 @@ sealed interface StartOffsetRule {
 
     /// `from` is the group's own rule. `isStrict`: the client wants to know that there is no progress.
     ///
-    /// A queue that still has its first message is consumed from there, as in RocketMQ. An empty one leaves no
-    /// choice: if the client made it, a message that comes before it has done so would be skipped. Without a
-    /// leader the group may have progress that this replica has not heard of: it is not sent to the end, where
-    /// nothing comes meanwhile.
+    /// A queue that still has its first message is consumed from there, as in RocketMQ. For an empty queue the
+    /// client gets no choice: a message that arrived before it had chosen would be skipped. Without a leader, the
+    /// group may have progress that this replica has not received, so it is not sent to the end, where nothing
+    /// arrives in the meantime.
     static StartOffsetRule judge(Range queue, boolean isStrict, boolean hasLeader, ConsumeFrom from) {
         if (!isStrict && (queue.isWhole || queue.min == queue.max)) return new At(queue.min);
         if (hasLeader) return new ClientDecides();

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /// Subscription groups and their retry topics, created by a consumer's first heartbeat or by an operator.
 ///
-/// Owned by the shard's lane. Only the leader makes one; `GroupCreator` asks it to.
+/// Owned by the shard's lane. Only the leader creates them; `GroupCreator` asks it to.
 public final class SubscriptionGroups {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionGroups.class);
 

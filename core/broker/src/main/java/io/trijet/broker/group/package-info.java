@@ -2,12 +2,12 @@
 /// Consumer groups: their members, their progress, and their queue locks.
 /// Start with `HeartbeatHandler`, `ConsumerOffsets` and `QueueLocks`. Nothing here delivers a message.
 ///
-/// Members: `HeartbeatHandler` handles clients' heartbeats and notifies groups of changes,
-/// `RegistrationExchange` exchanges them with other nodes, `ClientQueries` answers queries,
-/// `RelayedRequests` asks clients on a tool's behalf. Progress: `ConsumerOffsets` has the committed offsets,
-/// `OffsetHandler` answers requests about offsets and times, `StartOffsetRule` decides where a new group begins,
-/// and `ProgressForwarder` sends a new leader what it missed. Locks: `LockRule` decides, `QueueLocks` carries it out.
-/// `SubscriptionGroups` and `GroupAdministration` create and change groups.
+/// Members: `HeartbeatHandler` handles clients' heartbeats and notifies groups of changes, `RegistrationExchange`
+/// shares registrations with other nodes, `ClientQueries` handles queries, and `RelayedRequests` queries clients on a
+/// tool's behalf. Progress: `ConsumerOffsets` holds the committed offsets, `OffsetHandler` handles requests about
+/// offsets and times, `StartOffsetRule` decides where a new group starts, and `ProgressForwarder` sends a new leader
+/// the offsets it missed. Locks: `LockRule` decides and `QueueLocks` applies the decision. `SubscriptionGroups` and
+/// `GroupAdministration` create and update groups.
 ///
 /// State that must survive the leader (groups, offsets, locks) is broker state and changes only through the log.
 /// Registrations are not: clients repeat their heartbeats when they reconnect, and nodes exchange them.

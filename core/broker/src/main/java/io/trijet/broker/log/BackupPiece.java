@@ -13,12 +13,12 @@ import java.lang.foreign.ValueLayout;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/// A piece of a shard's log for a backup: whole records, back to back, the first of them at `from`. All are
-/// safe, so every replica has the same bytes there, and they never change.
+/// A piece of a shard's log for a backup: whole, contiguous records, starting at `from`. All are safe, so they are
+/// immutable and identical on every replica.
 ///
-/// `start` is the point that the log's first record follows. Without records there is nothing safe from `from`
-/// on (`from` is `safeEnd`), retention has deleted it (`from` is below `start`), or it is damaged here.
-/// `termBefore` is the term of the record that ends at `from`, if the log has that.
+/// `start` is the point that precedes the log's first record. If there are no records, either nothing from `from` on is
+/// safe (`from` is `safeEnd`), retention has deleted it (`from` is below `start`), or it is corrupt on this replica.
+/// `termBefore` is the term of the record that ends at `from`, if the log has that record.
 public record BackupPiece(LogPoint start, long safeEnd, long from, long termBefore, MemorySegment records) {
     /// About so much is in one answer, at least one record.
     private static final int PIECE_BYTES = 1 << 20;

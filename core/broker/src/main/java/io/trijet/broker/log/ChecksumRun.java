@@ -11,8 +11,8 @@ import java.util.zip.CRC32C;
 
 /// Computes the checksum of one range of the log in small steps, and yields the lane in between.
 ///
-/// Owned by the shard's lane. Ends with the range, where the log cannot be read, or was deleted, cut, begun
-/// anew or closed meanwhile, or when no caller waits any more.
+/// Owned by the shard's lane. Stops at the end of the range, where the log cannot be read, if the log was deleted,
+/// truncated, reset or closed meanwhile, or when no caller is waiting any more.
 final class ChecksumRun {
     private static final int STEP_BYTES = 1 << 16;
 
@@ -37,7 +37,7 @@ final class ChecksumRun {
         step();
     }
 
-    /// True if `caller` will hear the result: this run is of the same range and has not ended.
+    /// True if `caller` will receive the result: this run covers the same range and has not ended.
     boolean join(long otherFrom, long otherTo, ChecksumCaller caller) {
         boolean isSame = isUnderWay() && from == otherFrom && to == otherTo;
         if (isSame) callers.add(caller);

@@ -6,8 +6,8 @@ import io.trijet.storage.Log;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the checksum computations of one shard, one at a time. Callers that ask for the same range share the
-/// result; other ranges are refused meanwhile. Owned by the shard's lane.
+/// Runs the checksum computations of one shard, one at a time. Callers that request the same range share the result;
+/// other ranges are rejected meanwhile. Owned by the shard's lane.
 public final class ChecksumRuns {
     private final Log log;
     private final LongSupplier safeEnd;

@@ -20,10 +20,11 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Some messages of a queue as this replica has them, whether it leads or not, for operators who look at a topic.
+/// A page of a queue's messages, read from this replica whether or not it is the leader, for operators who browse a
+/// topic.
 ///
-/// `messages` are stored messages in the order in which they were read; damaged ones are left out. `next` is where
-/// to read on; `isAtEnd` if there is nothing more.
+/// `messages` are stored messages in the order in which they were read; corrupt ones are omitted. `next` is where to
+/// continue; `isAtEnd` is true if nothing follows.
 public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd) {
     /// Reading must not hold up the lane. One message may be larger.
     private static final int MAX_BYTES = 1 << 20;
@@ -97,7 +98,7 @@ public record QueuePage(List<MemorySegment> messages, long next, boolean isAtEnd
         return Math.clamp(from, source.queues.minOffset(wanted.queue), source.queues.maxOffset(wanted.queue));
     }
 
-    /// A damaged message does not tell its time: then rather too much is shown.
+    /// The time of a corrupt message is unknown; in that case too much is shown rather than too little.
     private static long firstFrom(Source source, Wanted wanted, long millis) throws IOException {
         try {
             return source.times.firstFrom(wanted.queue, millis);

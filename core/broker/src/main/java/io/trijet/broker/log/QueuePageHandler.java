@@ -17,7 +17,7 @@ import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 
-/// Reads queues for operators of other nodes, which do not keep the shard's messages. Owned by the shard's lane.
+/// Reads queue pages for operators connected to nodes that have no replica of the shard. Owned by the shard's lane.
 public final class QueuePageHandler implements Feature {
     /// In one answer.
     private static final int MOST = 100;

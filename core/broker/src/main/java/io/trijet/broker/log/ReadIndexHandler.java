@@ -8,8 +8,8 @@ import io.trijet.protocol.Response;
 import io.trijet.replication.Replication;
 import io.trijet.shard.request.RequestHandlers;
 
-/// Answers how far the shard's log is safe, once this node is certain that it leads (Raft: read index). Everything that
-/// was acknowledged before the request lies below the position that it returns.
+/// Returns the safe end of the shard's log once this node has confirmed its leadership (Raft: read index). Everything
+/// acknowledged before the request lies below the returned position.
 ///
 /// Owned by the shard's lane.
 public final class ReadIndexHandler implements Feature {
@@ -27,6 +27,6 @@ public final class ReadIndexHandler implements Feature {
                         () -> exchange.answer(Response.ok(Fields.builder()
                                 .add("position", replication.safeEnd())
                                 .build())),
-                        () -> exchange.abandon("this node does not lead any more")));
+                        () -> exchange.abandon("this node is no longer the leader")));
     }
 }

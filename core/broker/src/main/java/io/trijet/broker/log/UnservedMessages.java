@@ -11,11 +11,11 @@ import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
-/// Messages in the log of a replica without a leader that it does not serve, because it does not know whether
+/// The messages that a replica without a leader has in its log but does not serve, because it does not know whether
 /// they are safe.
 ///
-/// For tools that must tell what is lost from what a promotion would bring back; no client is given this.
-/// `messages` are whole stored messages of `[from, to)`, back to back; there is more if `to` is below `end`.
+/// For tools that must distinguish lost messages from those that a promotion would bring back; never returned to
+/// clients. `messages` are the whole, contiguous stored messages of `[from, to)`; more follow if `to` is below `end`.
 public record UnservedMessages(long safeEnd, long from, long to, long end, MemorySegment messages) {
     private static final int STEP_BYTES = 1 << 20;
 
@@ -34,7 +34,7 @@ public record UnservedMessages(long safeEnd, long from, long to, long end, Memor
                     found.writeBytes(records.payload().toArray(ValueLayout.JAVA_BYTE));
             return new UnservedMessages(safeEnd, first, records.end(), end, bytes(found));
         } catch (CorruptRecordException _) {
-            // From the damaged record on nothing can be told.
+            // Nothing can be reported from the corrupt record on.
             return new UnservedMessages(safeEnd, first, end, end, bytes(found));
         }
     }

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Decides which copies move so that the nodes' disks are more evenly used. Pure.
+/// Decides which replicas move to even out the nodes' disk usage. Pure.
 ///
-/// One step at a time: a node gives a copy to a node with an emptier disk, and may take a smaller one for it. Racks
-/// and the even number of copies come first (`NodeList.exchanged`). After a step both disks are clearly emptier than
-/// the fuller one was, so the steps come to an end and nothing moves to and fro.
+/// In each step, a node gives a replica to a node with an emptier disk, and may take a smaller one in exchange. Rack
+/// placement and even replica counts take precedence (`NodeList.exchanged`). After a step both disks are clearly
+/// emptier than the fuller one was, so balancing terminates and no replica moves back and forth.
 final class BalanceRule {
     /// Disks whose used shares differ by no more are even.
     private static final double EVEN = 0.10;

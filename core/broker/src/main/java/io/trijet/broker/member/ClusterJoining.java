@@ -16,12 +16,12 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the members of a cluster how much room this node has, until it is told to stop, and may ask them to take it
-/// in, one after the other: `JoinRequests` decides. For a node whose data directory never belonged to a cluster, and
-/// which nobody configured as a member.
+/// Reports this node's free disk space to the members of a cluster until it is stopped, and may ask them, one after
+/// another, to admit it; `JoinRequests` decides. Runs on a node whose data directory never belonged to a cluster and
+/// that is not a configured member.
 ///
-/// The answer to a `JoinMessage` that asks says why the node has to wait, as text; empty for a node that is listed.
-/// Owned by one lane; `waitsFor` is for any thread.
+/// The response to a `JoinMessage` that asks to join is the reason why the node has to wait, as text; it is empty for a
+/// listed node. Owned by one lane; `waitsFor` is thread-safe.
 public final class ClusterJoining {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterJoining.class);
     private static final long AGAIN_NANOS = Duration.ofMillis(500).toNanos();
@@ -60,7 +60,7 @@ public final class ClusterJoining {
         waitsFor = "";
     }
 
-    /// Why this node is not in the cluster yet, for people; empty if it was told that it is.
+    /// A human-readable reason why this node is not in the cluster yet; empty once it was notified that it is.
     public Optional<String> waitsFor() {
         var why = waitsFor;
         return why.isEmpty() ? Optional.empty() : Optional.of(why);
@@ -69,7 +69,7 @@ public final class ClusterJoining {
     private void ask() {
         if (isOver) return;
         if (own.isPresent() && unanswered++ == PATIENCE * members.size())
-            say("none of " + members + " answers. Start them, with the same cluster-id and secret-file");
+            say("none of " + members + " responds. Start them with the same cluster-id and secret-file");
         var asked = members.get(questions++ % members.size());
         try {
             var disk = DiskReport.of(
@@ -80,7 +80,7 @@ public final class ClusterJoining {
             }
         } catch (IOException e) {
             unanswered = 0;
-            say("its disk does not tell how much room it has: " + e.getMessage());
+            say("its free disk space cannot be determined: " + e.getMessage());
         }
         lane.at(environment.clock().nanos() + AGAIN_NANOS, this::ask);
     }
@@ -92,9 +92,9 @@ public final class ClusterJoining {
     }
 
     private void say(String why) {
-        var now = why.isEmpty() ? "" : "this node asks to be taken into the cluster, and waits: " + why;
+        var now = why.isEmpty() ? "" : "this node is waiting to join the cluster: " + why;
         if (now.equals(waitsFor)) return;
         waitsFor = now;
-        LOG.info("{}", now.isEmpty() ? "this node was taken into the cluster" : now);
+        LOG.info("{}", now.isEmpty() ? "this node has joined the cluster" : now);
     }
 }

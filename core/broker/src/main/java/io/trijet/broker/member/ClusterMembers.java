@@ -21,11 +21,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Logs which nodes the cluster has, and which of them are to vote in every shard (`raft`), in the first shard's
-/// log. Owned by that shard's lane.
+/// Records the cluster's nodes, and which of them are to vote in every shard (`raft`), in the first shard's log. Owned
+/// by that shard's lane.
 ///
-/// Every node goes by that list, and each shard's leader changes its voters by itself as soon as the new ones are
-/// in sync. So an operator's wish is one record, and whoever dies meanwhile, it is fulfilled.
+/// Every node follows that list, and each shard's leader changes its voters on its own once the new ones are in sync.
+/// An operator's request is therefore a single record, and it is carried out whichever node fails meanwhile.
 public final class ClusterMembers implements Feature {
     private final ShardContext context;
     private final ClusterLog parts;
@@ -48,8 +48,8 @@ public final class ClusterMembers implements Feature {
                                 () -> exchange.answer(Response.ok()))));
     }
 
-    /// `refusal` hears, on the lane, why the nodes stay as they are; empty once `next` is safe. Another node than
-    /// the leader passes it on.
+    /// `refusal` is called on the lane with the reason for a rejection, or with empty once `next` is safe. A node
+    /// that is not the leader forwards the request.
     public void change(NodeList next, Consumer<Optional<String>> refusal) {
         boolean isElsewhere =
                 !parts.leadership().isHere() && parts.leadership().leader().isPresent();
@@ -57,7 +57,7 @@ public final class ClusterMembers implements Feature {
             log(next.toString(), refusal);
             return;
         }
-        // The leader may not have heard of a new node's disk.
+        // The leader may not have received a new node's disk report.
         var lack = disks.usage().objection(context.config().nodes().list(), next);
         if (lack.isPresent()) refusal.accept(lack);
         else passOn(next, refusal);
@@ -76,8 +76,7 @@ public final class ClusterMembers implements Feature {
 
     private static Optional<String> told(Optional<Frame> answer) {
         if (answer.isEmpty())
-            return Optional.of("the leader of the first broker name did not answer in time: look whether the nodes"
-                    + " change, and try again if they do not");
+            return Optional.of("the leader of the first broker name did not respond in time: check whether the nodes" + " are changing, and try again if not");
         boolean isDone = answer.get().code() == ResponseCode.SUCCESS;
         return isDone
                 ? Optional.empty()
@@ -89,7 +88,7 @@ public final class ClusterMembers implements Feature {
         try {
             next = NodeList.parse(text);
         } catch (IllegalArgumentException e) {
-            refusal.accept(Optional.of("this is no list of nodes: " + e.getMessage()));
+            refusal.accept(Optional.of("invalid node list: " + e.getMessage()));
             return;
         }
         var why = context.config().electsLeaders() ? notLeading().or(() -> objection(next)) : objection(next);
@@ -105,8 +104,8 @@ public final class ClusterMembers implements Feature {
                                         appended == AppendOutcome.SAFE
                                                 ? Optional.empty()
                                                 : Optional.of(
-                                                        "the other nodes did not confirm it in time: try again"))));
-        if (!isProposed) refusal.accept(Optional.of("the leader is handing over its lead: try again"));
+                                                        "the other nodes did not confirm the change in time: try again"))));
+        if (!isProposed) refusal.accept(Optional.of("the leader is transferring leadership: try again"));
     }
 
     /// The data directories that may vote in the first shard now, by the numbers of their nodes.
@@ -132,8 +131,8 @@ public final class ClusterMembers implements Feature {
     public Optional<String> objection(NodeList next) {
         var config = context.config();
         if (!config.electsLeaders())
-            return Optional.of("the mode is " + config.mode() + ", whose nodes are fixed: only those of raft change");
-        var tooEarly = parts.level().refusal(FeatureLevel.VOTERS, "nodes that change");
+            return Optional.of("the nodes are fixed in mode " + config.mode() + ": they can be changed only in mode raft");
+        var tooEarly = parts.level().refusal(FeatureLevel.VOTERS, "membership changes");
         if (tooEarly.isPresent()) return tooEarly;
         var configured = config.members().stream().map(NodeConfig.Member::node).toList();
         var before = parts.machine().state().nodes(config.clusterId());

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has the copies of a node that stays away made again on others, and takes the node back when it returns. Owned by the
+/// Rebuilds the replicas of a node that stays down on other nodes, and readmits the node when it returns. Owned by the
 /// first shard's lane; its leader decides.
 public final class CopyRepair implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(CopyRepair.class);
@@ -64,7 +64,7 @@ public final class CopyRepair implements Feature {
 
     private void change(NodeList next) {
         isAsked = true;
-        LOG.info("nodes=\"{}\" because a node stays away, or is back", next);
+        LOG.info("nodes=\"{}\" because a node has stayed down or has returned", next);
         members.change(next, refusal -> {
             isAsked = false;
             refusal.ifPresent(this::warn);
@@ -75,7 +75,7 @@ public final class CopyRepair implements Feature {
         long now = context.clock().nanos();
         if (now - quietUntilNanos < 0) return;
         quietUntilNanos = now + QUIET_NANOS;
-        LOG.warn("a node stays away or is back, and no copy moves why=\"{}\"", why);
+        LOG.warn("a node has stayed down or has returned, but no replica can move why=\"{}\"", why);
     }
 
     private boolean isDown(NodeId node) {

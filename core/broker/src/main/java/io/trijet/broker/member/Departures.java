@@ -12,12 +12,13 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Ends the removal of nodes whose operator did not wait for it. Owned by the first shard's lane; its leader decides.
+/// Completes node removals that the operator did not wait for. Owned by the first shard's lane; its leader decides.
 public final class Departures implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(Departures.class);
 
-    /// Clients learn the new routes meanwhile. A command that still runs waits up to 120 s for that, and then ends the
-    /// removal itself: it may be asking a node that leaves, which hears nothing afterwards.
+    /// Gives clients time to learn the new routes. A command that is still running waits up to 120 s for that and
+    /// then completes the removal itself: it may be connected to a departing node, which receives nothing
+    /// afterwards.
     private static final long GRACE_NANOS = Duration.ofSeconds(150).toNanos();
 
     private final ShardContext context;
@@ -45,9 +46,9 @@ public final class Departures implements Feature {
         if (mayLeave && now - dueNanos < 0) return;
         dueNanos = now + GRACE_NANOS;
         if (!mayLeave) return;
-        LOG.info("nodes leave, as nobody needs their votes nodes={}", leaving);
+        LOG.info("removing nodes whose votes are no longer needed nodes={}", leaving);
         members.change(
                 list.after(list.with(Role.VOTER), new TreeMap<>(), leaving),
-                refusal -> refusal.ifPresent(why -> LOG.warn("the nodes stay as they are why=\"{}\"", why)));
+                refusal -> refusal.ifPresent(why -> LOG.warn("node list not changed why=\"{}\"", why)));
     }
 }

@@ -10,10 +10,10 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Moves copies from fuller disks to emptier ones, by `BalanceRule`. Owned by the first shard's lane; its leader
-/// decides.
+/// Moves replicas from fuller disks to emptier ones, following `BalanceRule`. Owned by the first shard's lane; its
+/// leader decides.
 ///
-/// Each step comes after the disks were uneven for `Limit.BALANCE_AFTER` while no other change was under way.
+/// A step is taken after disk usage has been uneven for `Limit.BALANCE_AFTER` with no other change in progress.
 public final class DiskBalance implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(DiskBalance.class);
 
@@ -51,7 +51,7 @@ public final class DiskBalance implements Feature {
     }
 
     private void change(NodeList next) {
-        LOG.info("nodes=\"{}\" because their disks are unevenly used", next);
-        members.change(next, refusal -> refusal.ifPresent(why -> LOG.warn("no copy moves why=\"{}\"", why)));
+        LOG.info("nodes=\"{}\" because their disk usage is uneven", next);
+        members.change(next, refusal -> refusal.ifPresent(why -> LOG.warn("no replica can move why=\"{}\"", why)));
     }
 }

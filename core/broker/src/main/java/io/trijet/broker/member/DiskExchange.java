@@ -9,10 +9,11 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.log.Housekeeping;
 import java.lang.foreign.MemorySegment;
 
-/// Tells every other node of this node's disk once a second, and hears them. Owned by the first shard's lane.
+/// Sends this node's disk report to every other node once a second, and receives theirs. Owned by the first shard's
+/// lane.
 ///
-/// Nothing is sent until the nodes have changed for the first time: until then no copy moves, and members may have
-/// a version that does not know the channel.
+/// Nothing is sent before the first membership change: until then no replica moves, and members may run a version that
+/// does not support the channel.
 public final class DiskExchange implements Feature {
     /// No shard can have this name.
     private static final String CHANNEL = "cluster disks";

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// What a node tells the others of its disk. `shardBytes` is what it stores of each shard, by number.
+/// A node's report on its disk. `shardBytes` is the size of its replica of each shard, by shard number.
 ///
 /// ```
 ///  0       8      16

@@ -13,7 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
-/// The last report on each node's disk, and what this node stores of each shard. One for each node; any thread.
+/// The latest disk report of each node, and the size of this node's replica of each shard. One instance per node;
+/// thread-safe.
 public final class DiskReports {
     /// Reports come every second.
     private static final long VALID_NANOS = Duration.ofSeconds(10).toNanos();
@@ -59,8 +60,8 @@ public final class DiskReports {
         return new DiskUsage(reports, config.settings().retention().earlyPercent());
     }
 
-    /// For people: why the node's disk is too small for the copies that it is still to get; empty if it is not. A node
-    /// that was added before it was started could not be refused.
+    /// A human-readable reason why the node's disk is too small for the replicas it has yet to receive; empty if it
+    /// is not. A node that was added before it was started could not be rejected for this.
     public Optional<String> lackOfRoom(NodeId node) {
         return usage().lackOfRoom(config.nodes().list(), node);
     }

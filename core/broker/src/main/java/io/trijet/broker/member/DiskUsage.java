@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 
-/// How full the nodes' disks are, and would be by a list of nodes. Pure.
+/// The nodes' disk usage, both current and as projected for a node list. Pure.
 ///
-/// No copy is to make a disk fuller than `mostPercent`: from there on retention deletes messages before their time.
-/// Nothing is said against a node without a report.
+/// No replica may fill a disk beyond `mostPercent`, where retention starts to delete messages early. A node without a
+/// report passes every check.
 record DiskUsage(SortedMap<NodeId, DiskReport> reports, int mostPercent) {
     /// Replicas differ by a little at any time. What a node lacks counts from this share of its disk on.
     private static final double NEGLIGIBLE = 0.01;
@@ -29,7 +29,7 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int mostPercent) {
                         .orElse(0));
     }
 
-    /// Size of a whole copy.
+    /// Size of a full replica.
     long bytesOf(int shard) {
         return reports.values().stream()
                 .mapToLong(report -> report.bytesOf(shard))
@@ -37,7 +37,7 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int mostPercent) {
                 .orElse(0);
     }
 
-    /// The share of the node's disk that is used once it has the copies of the list, and no others.
+    /// The used fraction of the node's disk once it holds exactly the replicas that the list assigns to it.
     double share(NodeList list, NodeId node) {
         var report = Objects.requireNonNull(reports.get(node));
         long given = shards().filter(shard -> !list.keeps(shard, node))
@@ -52,7 +52,7 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int mostPercent) {
                 .sum();
     }
 
-    /// Why a node has no room for a copy that `next` gives it; empty if all have.
+    /// Why a node has no space for a replica that `next` assigns to it; empty if all nodes have space.
     Optional<String> objection(NodeList before, NodeList next) {
         return next.present().stream()
                 .map(NodeList.Listed::node)
@@ -73,9 +73,7 @@ record DiskUsage(SortedMap<NodeId, DiskReport> reports, int mostPercent) {
         long coming = comingBytes(list, node, report);
         long room = Math.max(0, report.totalBytes() / 100 * mostPercent - report.usedBytes());
         if (coming <= room || coming < NEGLIGIBLE * report.totalBytes()) return Optional.empty();
-        return Optional.of(node + " has to copy " + text(coming) + " and has room for " + text(room)
-                + " until its disk is " + mostPercent
-                + " % full: give it a larger disk, add nodes first, or lower retention");
+        return Optional.of(node + " must copy " + text(coming) + " but has space for only " + text(room) + " before its disk is " + mostPercent + " % full: give it a larger disk, add nodes first, or lower retention");
     }
 
     private static String text(long bytes) {

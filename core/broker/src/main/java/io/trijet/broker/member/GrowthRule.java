@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Decides what gives new nodes a share of the room and of the load. Pure.
+/// Decides the changes that give new nodes their share of storage and load. Pure.
 public final class GrowthRule {
     private static final int USUAL_COPIES = 3;
     private static final Pattern LETTERED = Pattern.compile("(.*[-_])[a-z]");
@@ -19,16 +19,16 @@ public final class GrowthRule {
 
     private GrowthRule() {}
 
-    /// How many nodes are to keep each shard once so many vote, if nobody says: a cluster that grows beyond three
-    /// nodes stays at three copies. One that has more already was meant to stand more failures.
+    /// The default replication factor for this number of voters: a cluster that grows beyond three nodes stays at
+    /// three replicas. One that already has more was meant to tolerate more failures.
     public static int copies(NodeList before, int voters) {
         int copies = before.placement().copies();
         boolean outgrows = before.with(Role.VOTER).size() <= USUAL_COPIES && voters > USUAL_COPIES;
         return copies == 0 && outgrows ? USUAL_COPIES : copies;
     }
 
-    /// The shards to add to `present`, none of them called as one in `taken`. Besides the first, which all nodes
-    /// keep, there is to be one for each node: then each leads one, and the copies divide evenly.
+    /// The shards to add to `present`, with names that are not in `taken`. Besides the first shard, which every
+    /// node replicates, there should be one per node: then each node leads one, and the replicas divide evenly.
     static List<String> shards(NodeList list, List<String> present, Set<String> taken) {
         int voters = list.with(Role.VOTER).size();
         int copies = list.placement().copies();

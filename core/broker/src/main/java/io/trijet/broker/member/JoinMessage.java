@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What a node that is no member tells one that is: how much room it has and, if it asks to be taken in, the address
-/// at which members reach it.
+/// A message from a non-member to a member: its free disk space and, if it asks to join, the address at which members
+/// can reach it.
 ///
 /// ```
 ///  UTF-8:  total bytes, used bytes [, host:port]   with a blank between
 /// ```
 record JoinMessage(DiskReport disk, Optional<Address> address) {
     private static final int LONGEST = 400;
-    /// The address becomes part of the list of nodes, whose text has blanks and commas between its parts.
+    /// The address becomes part of the node list, whose text uses spaces and commas as separators.
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18})(?: ([A-Za-z0-9_.:\\[\\]-]+))?");
 
     MemorySegment encode() {

@@ -22,17 +22,17 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes nodes into the cluster that ask for it (`ClusterJoining`), as `trijet node add` does: `JoinRule`. Every
-/// member does this, whoever leads, and notes what all new nodes tell of their disks. Owned by one lane.
+/// Admits nodes that ask to join (`ClusterJoining`), as `trijet node add` does, following `JoinRule`. Runs on every
+/// member, leader or not, and records the disk reports of all new nodes. Owned by one lane.
 ///
-/// Nothing is remembered but who asked within the last seconds: a request that is lost, or whose member dies, comes
-/// again, and one that comes twice finds the node listed.
+/// The only state is which nodes asked within the last few seconds: a request that is lost, or whose member fails, is
+/// sent again, and a duplicate finds the node already listed.
 public final class JoinRequests {
     private static final Logger LOG = LoggerFactory.getLogger(JoinRequests.class);
     /// Longer than a node takes to ask every member.
     private static final long REMEMBERED_NANOS = Duration.ofSeconds(20).toNanos();
 
-    /// It becomes part of the list, whose text has blanks and commas between its parts.
+    /// The name becomes part of the node list, whose text uses spaces and commas as separators.
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_.-]{1,127}");
 
     private static final int MOST_ASKING = NodeConfig.MAX_MEMBERS;
@@ -56,7 +56,8 @@ public final class JoinRequests {
         /// The list that the next one follows.
         NodeList nodes();
 
-        /// `refusal` hears on any thread why they stay as they are; empty once `next` is safe.
+        /// `refusal` is called on any thread with the reason for a rejection, or with empty once `next` is
+        /// safe.
         void change(NodeList next, Consumer<Optional<String>> refusal);
     }
 
@@ -110,7 +111,7 @@ public final class JoinRequests {
                     isChanging = false;
                     var why = refusal.orElse("");
                     if (refusal.isEmpty()) LOG.info("nodes=\"{}\" because new nodes asked to join", next);
-                    else if (!why.equals(refused)) LOG.warn("new nodes ask to join and are refused why=\"{}\"", why);
+                    else if (!why.equals(refused)) LOG.warn("join request of new nodes rejected why=\"{}\"", why);
                     refused = why;
                 }));
     }
@@ -119,6 +120,6 @@ public final class JoinRequests {
     private String answer(NodeId node) {
         if (cluster.nodes().present().stream().map(Listed::node).anyMatch(node::equals)) return "";
         var own = refusals.getOrDefault(node, refused);
-        return own.isEmpty() ? "the other nodes are asked" : own;
+        return own.isEmpty() ? "the request is being submitted to the other nodes" : own;
     }
 }

@@ -11,15 +11,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Decides which of the nodes that ask to join are taken into the cluster next. Pure.
+/// Decides which of the nodes that ask to join are admitted next. Pure.
 ///
-/// They come as with `trijet node add`, by `NodeListRule`, and as many at once as it allows: two can become voters
-/// beside a single one, which one alone could not. A node that was removed does not come back by asking, because an
-/// operator decided that.
+/// They are added as by `trijet node add`, subject to `NodeListRule`, and as many at once as it allows: two nodes can
+/// become voters beside a single voter, whereas one alone could not. A removed node cannot rejoin by asking, because
+/// its removal was an operator's decision.
 final class JoinRule {
     private JoinRule() {}
 
-    /// `next` has those that are taken; empty if there are none. `refusals` say why the others are not.
+    /// `next` includes the admitted nodes; empty if there are none. `refusals` gives the reasons for the others.
     record Decision(Optional<NodeList> next, SortedMap<NodeId, String> refusals) {}
 
     /// `asking`: the nodes with the addresses at which members reach them. Those that are listed are passed over.
@@ -50,7 +50,6 @@ final class JoinRule {
     }
 
     private static String removed(NodeId node, Address address) {
-        return node + " was removed from the cluster, and comes back only if an operator says so: trijet node add "
-                + node + "@" + address;
+        return node + " was removed from the cluster, and only an operator can add it again: trijet node add " + node + "@" + address;
     }
 }

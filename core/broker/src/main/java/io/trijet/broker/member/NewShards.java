@@ -23,11 +23,11 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens shards that the cluster got later: for consumers once every node has them, and for producers when
-/// consumers have had the time to find them. Owned by the first shard's lane; its leader decides.
+/// Opens shards that were added to the cluster: to consumers once every node has them, and to producers once consumers
+/// have had time to discover them. Owned by the first shard's lane; its leader decides.
 ///
-/// Consumers ask for routes every 30 s and share queues anew every 20 s; without the wait a new queue's first
-/// messages would lie there so long.
+/// Consumers refresh routes every 30 s and rebalance every 20 s; without the wait, a new queue's first messages would
+/// be delayed by that long.
 public final class NewShards implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(NewShards.class);
     private static final long CONSUMERS_FIRST_NANOS = Duration.ofSeconds(60).toNanos();
@@ -135,7 +135,7 @@ public final class NewShards implements Feature {
         LOG.info("nodes=\"{}\" because every node has the new broker names", next);
         members.change(next, refusal -> {
             isAsked = false;
-            refusal.ifPresent(why -> LOG.warn("the broker names stay as they are why=\"{}\"", why));
+            refusal.ifPresent(why -> LOG.warn("broker names not changed why=\"{}\"", why));
         });
     }
 }

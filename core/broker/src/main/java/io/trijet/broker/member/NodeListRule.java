@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Decides whether one list of a cluster's nodes may follow another. Pure.
+/// Decides whether one node list of a cluster is a valid successor of another. Pure.
 public final class NodeListRule {
     /// Each member of a shard has them twice in a file of one page.
     private static final int MOST_NAME_CHARS = 1_700;
@@ -26,14 +26,14 @@ public final class NodeListRule {
     /// cluster which nobody changed.
     static Optional<String> objection(NodeList before, List<NodeId> configured, NodeList next) {
         if (next.number() != before.number() + 1)
-            return Optional.of("somebody else has changed the nodes meanwhile: look at them, and try again");
+            return Optional.of("the node list was changed concurrently: check it, and try again");
         var numbered = before.isAsFormed()
                 ? configured
                 : before.nodes().stream().map(Listed::node).toList();
         var names = next.nodes().stream().map(Listed::node).toList();
         if (names.size() < numbered.size() || !names.subList(0, numbered.size()).equals(numbered))
             return Optional.of(
-                    "a node keeps its number, and new ones come last: there are " + numbered + ", not " + names);
+                    "nodes keep their numbers, and new ones come last: the current nodes are " + numbered + ", not " + names);
         for (int i = 0; i < before.nodes().size(); i++) {
             var refusal = objection(before.nodes().get(i), next.nodes().get(i));
             if (refusal.isPresent()) return refusal;
@@ -50,8 +50,7 @@ public final class NodeListRule {
             if (shard.stage() != AddedShard.Stage.COMING) continue;
             for (int number : shard.founders().keySet())
                 if (next.nodes().get(number).role() == Role.LEFT)
-                    return Optional.of(next.nodes().get(number).node() + " is founding broker name " + shard.name()
-                            + " just now: try again in a moment");
+                    return Optional.of(next.nodes().get(number).node() + " is bootstrapping broker name " + shard.name() + ": retry shortly");
         }
         return Optional.empty();
     }
@@ -64,7 +63,7 @@ public final class NodeListRule {
                     && next.get(i).name().equals(was.name())
                     && (was.founders().isEmpty() || next.get(i).founders().equals(was.founders()))
                     && next.get(i).stage().compareTo(was.stage()) >= 0;
-            if (!isKept) return Optional.of("the cluster has broker name " + was.name() + ", which stays");
+            if (!isKept) return Optional.of("the cluster has broker name " + was.name() + ", which cannot be removed");
         }
         return Optional.empty();
     }
@@ -78,10 +77,10 @@ public final class NodeListRule {
             var fault = NodeConfig.faultOfName(shard.name());
             if (fault.isPresent()) return fault;
             if (!names.add(shard.name()))
-                return Optional.of("the cluster has a broker name " + shard.name() + " already");
+                return Optional.of("broker name " + shard.name() + " already exists");
         }
         return names.size() > NodeConfig.MAX_SHARDS
-                ? Optional.of("a cluster has at most " + NodeConfig.MAX_SHARDS + " broker names")
+                ? Optional.of("a cluster can have at most " + NodeConfig.MAX_SHARDS + " broker names")
                 : Optional.empty();
     }
 
@@ -90,7 +89,7 @@ public final class NodeListRule {
             return Optional.of(
                     before.node() + " has left the cluster: give the node another name, or another data directory");
         if (before.role() == Role.VOTER && next.role() == Role.LEFT)
-            return Optional.of(before.node() + " still votes: it must not do that any more before it leaves");
+            return Optional.of(before.node() + " is still a voter: it must stop voting before it can leave");
         return Optional.empty();
     }
 
@@ -109,7 +108,7 @@ public final class NodeListRule {
         return next.gone().stream()
                 .filter(node -> voters.now().contains(node) || voters.next().contains(node))
                 .findFirst()
-                .map(node -> node + " still votes in " + shard + ": wait until it does not, and try again");
+                .map(node -> node + " is still a voter in " + shard + ": wait until it has stopped voting, and try again");
     }
 
     /// Why nobody may leave now: a shard without a leader may be amid a change of its voters that is not safe yet,
@@ -123,7 +122,7 @@ public final class NodeListRule {
                 < present.size();
         return isAnyLeaving && shard.leader().isEmpty()
                 ? Optional.of(shard.shard()
-                        + " has no leader, and may need every node to elect one: wait until it has, and try again")
+                        + " has no leader, and may need every node to elect one: wait for a leader, and try again")
                 : Optional.empty();
     }
 
@@ -149,20 +148,17 @@ public final class NodeListRule {
 
     private static Optional<String> size(NodeList next) {
         if (next.nodes().size() > NodeConfig.MAX_MEMBERS)
-            return Optional.of("a cluster can have " + NodeConfig.MAX_MEMBERS
-                    + " nodes in its life, and this one had them: replace a node under its own name");
+            return Optional.of("a cluster can have " + NodeConfig.MAX_MEMBERS + " nodes over its lifetime, and this one has reached that limit: replace a node under its" + " existing name");
         int names = next.present().stream()
                 .mapToInt(listed -> listed.node().name().length())
                 .sum();
         if (names > MOST_NAME_CHARS)
-            return Optional.of("the names of all nodes have " + names + " characters, and at most " + MOST_NAME_CHARS
-                    + " are possible: choose shorter ones");
+            return Optional.of("the node names total " + names + " characters; the maximum is " + MOST_NAME_CHARS + ": choose shorter ones");
         if (next.toString().length() > NodeList.MAX_CHARS)
-            return Optional.of("names, addresses and racks of all nodes, also of those that have left, have more than "
-                    + NodeList.MAX_CHARS + " characters: choose shorter ones");
+            return Optional.of("the names, addresses and racks of all nodes, including removed ones, exceed " + NodeList.MAX_CHARS + " characters: choose shorter ones");
         var seen = new HashSet<NodeId>();
         for (var listed : next.present())
-            if (!seen.add(listed.node())) return Optional.of("there is a node " + listed.node() + " already");
+            if (!seen.add(listed.node())) return Optional.of("node " + listed.node() + " already exists");
         return Optional.empty();
     }
 
@@ -170,23 +166,20 @@ public final class NodeListRule {
     static Optional<String> copies(NodeList next, int shards) {
         int copies = next.placement().copies();
         if (copies != 0 && (copies < 3 || copies % 2 == 0))
-            return Optional.of(copies + " copies stand no more failures than " + Math.max(1, copies - 1)
-                    + ": choose 3, 5 or 7, or let every node keep all");
+            return Optional.of(copies + " replicas tolerate no more failures than " + Math.max(1, copies - 1) + ": choose 3, 5 or 7, or a replica on every node");
         return next.isPlaced(shards)
                 ? Optional.empty()
-                : Optional.of("it does not say of each of " + shards + " broker names which nodes keep it");
+                : Optional.of("the list does not assign replicas for each of the " + shards + " broker names");
     }
 
     private static Optional<String> voters(NodeList next) {
         int count = next.with(Role.VOTER).size();
         if (count > VotingConfiguration.MAX_VOTERS && next.placement().copies() == 0)
-            return Optional.of("more than " + VotingConfiguration.MAX_VOTERS
-                    + " nodes cannot all keep everything: first choose how many do, as with 'trijet node copies 3'");
+            return Optional.of("with more than " + VotingConfiguration.MAX_VOTERS + " nodes, not every node can hold every replica: first set the replication factor, for" + " example with 'trijet node copies 3'");
         if (count == 0) return Optional.of("at least one node must vote");
         if (count == 2)
             return Optional.of(
-                    "two voters stand no failure, as one does, and each message would wait for both: choose one,"
-                            + " or at least three");
+                    "two voters tolerate no failure, like a single one, and each message would wait for" + " both: choose one, or at least three");
         return Optional.empty();
     }
 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Lets an operator change which nodes the cluster has, and which of them vote: `ClusterMembers`, by
-/// `NodeListRule`. What then happens in each shard is `replication.election.VoterChange`. New nodes may ask for the
-/// same themselves: `ClusterJoining` there, `JoinRequests` here. The first shard's leader goes on without an operator:
-/// `CopyRepair`, `Departures`, `DiskBalance`, `NewShards`. It knows the nodes' disks by `DiskExchange`.
+/// Membership changes. An operator changes the cluster's nodes and voters through `ClusterMembers`, validated by
+/// `NodeListRule`; `replication.election.VoterChange` then applies the change in each shard. New nodes may request to
+/// join: `ClusterJoining` runs on the new node, `JoinRequests` on the members. The first shard's leader also acts
+/// without an operator: `CopyRepair`, `Departures`, `DiskBalance`, `NewShards`. It learns the nodes' disk usage from
+/// `DiskExchange`.
 @NullMarked
 package io.trijet.broker.member;
 

@@ -110,7 +110,7 @@ public final class PopHandler implements Feature {
     }
 
     private void pop(Request.Pop request, Exchange exchange, boolean onlyTells) {
-        var tooEarly = parts.level().refusal(FeatureLevel.POP, "consumers that pop");
+        var tooEarly = parts.level().refusal(FeatureLevel.POP, "POP consumers");
         if (tooEarly.isPresent()) {
             exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, tooEarly.get());
             return;

@@ -50,11 +50,11 @@ final class PopRules {
             Request.Pop pop, @Nullable GroupConfig group, @Nullable TopicConfig topic) {
         if (group == null)
             return new Admission.Refused(
-                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "there is no subscription group " + pop.group());
+                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + pop.group());
         if (!group.consumeEnabled())
             return new Admission.Refused(ResponseCode.NO_PERMISSION, "consuming is disabled for group " + pop.group());
         if (topic == null)
-            return new Admission.Refused(ResponseCode.TOPIC_NOT_EXIST, "there is no topic " + pop.topic());
+            return new Admission.Refused(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + pop.topic());
         if (!Permission.isReadable(topic.permission()))
             return new Admission.Refused(ResponseCode.NO_PERMISSION, "topic " + pop.topic() + " may not be read");
         if (pop.queueId() >= topic.readQueues())

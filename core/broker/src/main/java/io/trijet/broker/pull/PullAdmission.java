@@ -33,13 +33,13 @@ sealed interface PullAdmission {
     static PullAdmission judge(Request.Pull pull, Known known) {
         if (known.group == null) {
             return new Refused(
-                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "there is no subscription group " + pull.group());
+                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + pull.group());
         }
         if (!known.group.consumeEnabled()) {
             return new Refused(ResponseCode.NO_PERMISSION, "consuming is disabled for group " + pull.group());
         }
         if (known.topic == null) {
-            return new Refused(ResponseCode.TOPIC_NOT_EXIST, "there is no topic " + pull.topic());
+            return new Refused(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + pull.topic());
         }
         if (!Permission.isReadable(known.topic.permission())) {
             return new Refused(ResponseCode.NO_PERMISSION, "topic " + pull.topic() + " may not be read");

@@ -72,7 +72,7 @@ public final class SendBackHandler implements Feature {
         var group = groups.find(request.group());
         if (group == null) {
             exchange.refuse(
-                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "there is no subscription group " + request.group());
+                    ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + request.group());
             return;
         }
         if (!sources.leadership.isHere()) {

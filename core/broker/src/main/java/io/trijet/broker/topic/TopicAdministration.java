@@ -181,7 +181,7 @@ public final class TopicAdministration implements Feature {
     private void delete(CatalogRequest.DeleteTopic request, Exchange exchange) {
         var scope = scope(exchange);
         if (topics.isSystem(request.topic())) {
-            exchange.refuse(ResponseCode.INVALID_PARAMETER, "topic " + request.topic() + " is one of the broker's own");
+            exchange.refuse(ResponseCode.INVALID_PARAMETER, "topic " + request.topic() + " is a system topic");
             return;
         }
         changes.make(fifo().guarded(deletions.ofTopic(request.topic(), scope)), exchange, Response.ok());

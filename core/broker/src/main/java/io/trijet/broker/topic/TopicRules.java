@@ -18,7 +18,7 @@ final class TopicRules {
     static Optional<String> fault(TopicConfig topic, boolean isSystem, int maxQueues, Limits limits) {
         var nameFault = NameRules.topicFault(topic.name(), limits);
         if (nameFault.isPresent()) return nameFault;
-        if (isSystem) return Optional.of("topic " + topic.name() + " is one of the broker's own");
+        if (isSystem) return Optional.of("topic " + topic.name() + " is a system topic");
         if (!Permission.isValid(topic.permission())) {
             return Optional.of("permission " + topic.permission() + " of topic " + topic.name()
                     + " is not a sum of 4 (read), 2 (write) and 1 (inherit)");

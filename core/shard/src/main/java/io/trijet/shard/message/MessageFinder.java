@@ -77,7 +77,7 @@ public final class MessageFinder {
         var archived = archived(request);
         if (archived.isPresent())
             return new Found.Refused(
-                    Response.refuse(ResponseCode.SYSTEM_BUSY, archived.get().getMessage() + "; ask again in a moment"));
+                    Response.refuse(ResponseCode.SYSTEM_BUSY, archived.get().getMessage() + "; retry shortly"));
         var bytes = bytesOf(request.physicalOffset());
         if (bytes.isEmpty())
             return new Found.Refused(Response.refuse(
