@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.consensus;
 
-/// The candidate role: asks for votes, or first for pre-votes (`isReal` false), to lead in `term`.
+/// The candidate role: requests votes, or first pre-votes (`isReal` false), to become the leader of `term`.
 ///
-/// In the pre-vote phase the member keeps the term before `term`, which disturbs nobody, and repeats the
-/// question until a majority has answered. A real candidacy has `term` as its own term and is tried once.
+/// In the pre-vote phase the member stays in the term before `term`, so it disrupts no other member, and repeats the
+/// request until a majority has responded. A real election advances the member to `term` and is attempted once.
 final class Candidate implements RoleState {
     private final RaftMember member;
     private final boolean isReal;
@@ -65,7 +65,7 @@ final class Candidate implements RoleState {
     }
 
     void onDeadline() {
-        if (isReal) member.askForPreVotes(leaderIsGone, "the election was not won");
+        if (isReal) member.askForPreVotes(leaderIsGone, "did not win the election");
         else member.askAgain(this);
     }
 

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 
-/// The Raft state machine of one member, without clock, disk, network or threads: events in, effects out.
-/// Each member has a number, which it keeps. `VotingConfiguration` says which of them vote.
+/// The Raft state machine of one member, without clock, disk, network or threads: events in, effects out. Each member
+/// has a permanent number. `VotingConfiguration` defines which members vote.
 ///
-/// Deterministic: the same random numbers and events give the same effects. Not thread-safe. Time must not go
-/// back between two steps.
+/// Deterministic: the same random numbers and events produce the same effects. Not thread-safe. Time must not go
+/// backwards between steps.
 public final class Consensus {
     private final RaftMember member;
     private final VoteHandler voteHandler;
@@ -29,11 +29,10 @@ public final class Consensus {
             long nowNanos) {
         if (self < 0 || self >= VotingConfiguration.MAX_NUMBERS)
             throw new IllegalArgumentException(
-                    "a member's number must be 0 to " + (VotingConfiguration.MAX_NUMBERS - 1) + ", was " + self);
+                    "member number must be 0 to " + (VotingConfiguration.MAX_NUMBERS - 1) + ", was " + self);
         if (last.term() > hardState.term())
             throw new IllegalArgumentException(
-                    "the saved hard state is of term " + hardState.term() + ", but the log has records of term "
-                            + last.term() + ": the hard state was lost or is an old copy");
+                    "the saved hard state has term " + hardState.term() + ", but the log has records of term " + last.term() + ": the hard state was lost or is stale");
         var place = new RaftMember.Place(config, self, isPreferred);
         this.member = new RaftMember(place, configuration, hardState, last, committed, randomness, nowNanos);
         this.voteHandler = new VoteHandler(member);
@@ -118,7 +117,7 @@ public final class Consensus {
     private void onHeardLeaderOfTerm(int from) {
         var known = member.leaderOfTerm();
         if (known.isPresent() && known.getAsInt() != from) {
-            member.fail("members " + known.getAsInt() + " and " + from + " both lead term " + member.term());
+            member.fail("members " + known.getAsInt() + " and " + from + " are both leaders of term " + member.term());
         } else if (member.roleState() instanceof Follower follower && follower.follows(from)) {
             follower.onHeard();
         } else {
@@ -136,7 +135,7 @@ public final class Consensus {
 
     private void onTransfer(int to) {
         if (member.roleState() instanceof Leader leader) leader.onTransfer(to);
-        else member.emit(new Effect.Unfence("this member does not lead"));
+        else member.emit(new Effect.Unfence("this member is not the leader"));
     }
 
     private void onRead(long token) {
@@ -148,10 +147,11 @@ public final class Consensus {
         if (!(member.roleState() instanceof Leader)) member.committedTo(position);
     }
 
-    /// As leader: the configuration whose record has to be appended now, so that in the end the members in
-    /// `wanted` vote. Empty if none is due, or none may be appended yet. Its `end` is that of the record:
-    /// `Event.Configured` says it. A change that is under way goes on with whoever leads, whatever is wanted. A
-    /// leader that is left out leads until somebody else does, and should hand over once that is committed.
+    /// As leader: the configuration to append now so that the members in `wanted` eventually become the voters.
+    /// Empty if no change is needed or none may be appended yet. Its `end` is the end of its record, which
+    /// `Event.Configured` reports. Any leader continues a change in progress, regardless of `wanted`. A leader that
+    /// is removed from the voters remains leader until another is elected, and should transfer leadership once its
+    /// removal is committed.
     public Optional<VotingConfiguration> towards(MemberSet wanted) {
         return member.roleState() instanceof Leader leader ? leader.towards(wanted) : Optional.empty();
     }
@@ -160,8 +160,9 @@ public final class Consensus {
         return member.configuration();
     }
 
-    /// The leader if it was at work shortly before the last step: this member if a majority has answered it, or the one
-    /// that it has heard. Time-outs may have grown, and one without a vote has none, so `leader` can be long gone.
+    /// The leader, if it was active shortly before the last step: this member if a majority has responded to it, or
+    /// the leader from which it has received a message. Timeouts may have grown, and a non-voter has none, so
+    /// `leader` can be long stale.
     public OptionalInt workingLeader() {
         long heardNanos = switch (member.roleState()) {
             case Follower follower -> follower.heardNanos();

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.consensus;
 
-/// Timeouts and limits of elections. All members should have the same.
+/// Election timeouts and limits. They should be the same on all members.
 ///
-/// - `election`: election timeout of a follower. Its minimum is also how long a leader leads without
-/// hearing from a majority, and how long a member refuses votes after it heard the leader.
-/// - `retry`: the wait after an election that was lost, split or not answered.
-/// - `first`: election timeout of the preferred member after its start.
-/// - `lostLeaderNanos`: the longest wait after the connection to the leader broke.
+/// - `election`: election timeout of a follower. Its minimum is also how long a leader keeps leadership without a
+///   response from a majority, and how long a member rejects vote requests after a message from the leader.
+/// - `retry`: the backoff after an election that was lost, was split or got no responses.
+/// - `first`: election timeout of the preferred leader after it starts.
+/// - `lostLeaderNanos`: the maximum wait after the connection to the leader is lost.
 /// - `transferNanos`: a leadership transfer is cancelled after this time.
-/// - `maxReads`: how many reads may wait for confirmation; more are refused.
+/// - `maxReads`: the maximum number of reads awaiting confirmation; further reads are rejected.
 public record ConsensusConfig(
         Range election, Range retry, Range first, long lostLeaderNanos, long transferNanos, int maxReads) {
     private static final long MILLIS = 1_000_000;
@@ -17,10 +17,10 @@ public record ConsensusConfig(
     /// A timeout is drawn at random from these bounds, both included.
     public record Range(long minNanos, long maxNanos) {
         public Range {
-            if (minNanos < 1) throw new IllegalArgumentException("a wait must be at least 1 ns, was " + minNanos);
+            if (minNanos < 1) throw new IllegalArgumentException("a timeout must be at least 1 ns, was " + minNanos);
             if (maxNanos < minNanos)
                 throw new IllegalArgumentException(
-                        "the longest wait " + maxNanos + " ns is shorter than the shortest " + minNanos + " ns");
+                        "the maximum timeout of " + maxNanos + " ns is below the minimum of " + minNanos + " ns");
         }
 
         static Range ofMillis(long min, long max) {
@@ -30,17 +30,13 @@ public record ConsensusConfig(
 
     public ConsensusConfig {
         if (election.maxNanos() < election.minNanos() / 2 * 3)
-            throw new IllegalArgumentException("the longest election wait must be at least 1.5 times the shortest "
-                    + election.minNanos() + " ns, was " + election.maxNanos() + " ns");
+            throw new IllegalArgumentException("the maximum election timeout must be at least 1.5 times the minimum of " + election.minNanos() + " ns, was " + election.maxNanos() + " ns");
         if (retry.maxNanos() > election.minNanos())
-            throw new IllegalArgumentException("the longest retry wait must be at most the shortest election wait "
-                    + election.minNanos() + " ns, was " + retry.maxNanos() + " ns");
+            throw new IllegalArgumentException("the maximum retry backoff must not exceed the minimum election timeout of " + election.minNanos() + " ns, was " + retry.maxNanos() + " ns");
         if (first.maxNanos() > election.minNanos())
-            throw new IllegalArgumentException("the longest first wait must be at most the shortest election wait "
-                    + election.minNanos() + " ns, was " + first.maxNanos() + " ns");
+            throw new IllegalArgumentException("the maximum first election timeout must not exceed the minimum election timeout of " + election.minNanos() + " ns, was " + first.maxNanos() + " ns");
         if (lostLeaderNanos < 0 || lostLeaderNanos > election.minNanos())
-            throw new IllegalArgumentException("lostLeaderNanos must be 0 to the shortest election wait "
-                    + election.minNanos() + " ns, was " + lostLeaderNanos);
+            throw new IllegalArgumentException("lostLeaderNanos must be between 0 and the minimum election timeout of " + election.minNanos() + " ns, was " + lostLeaderNanos);
         if (transferNanos < 1)
             throw new IllegalArgumentException("transferNanos must be at least 1, was " + transferNanos);
         if (maxReads < 1) throw new IllegalArgumentException("maxReads must be at least 1, was " + maxReads);

@@ -23,7 +23,7 @@ public sealed interface Effect {
     /// A leadership transfer began: accept no appends, so that the new leader can catch up.
     record Fence() implements Effect {}
 
-    /// A transfer was refused or failed: accept appends again. A successful one is reported as `ChangeRole`.
+    /// A transfer was rejected or failed: accept appends again. A successful one is reported as `ChangeRole`.
     record Unfence(String why) implements Effect {}
 
     /// An invariant is broken: the node must end. This member produces no further effects.

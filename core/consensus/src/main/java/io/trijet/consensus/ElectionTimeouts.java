@@ -5,12 +5,12 @@ import java.util.OptionalInt;
 
 /// The election and leadership timeouts of one member, which adapt to slow machines.
 ///
-/// If silence ends a leadership early the timeouts double (`TimeoutScale`): on a starved machine every member
-/// is silent now and then, and a new leader would be as well. A leader that handed over, or whose connection
-/// broke, was not just silent; that changes no timeout, and is acted on as fast as ever.
+/// If a leader is replaced early because it was silent, the timeouts double (`TimeoutScale`): on an overloaded machine
+/// every member pauses now and then, and a new leader would too. A leadership transfer or a lost connection is not mere
+/// silence: it changes no timeout and is handled at the usual speed.
 ///
-/// The timeouts also double with each further term in a row that nobody led: votes then take longer than the
-/// candidates wait for them, as on a slow disk. Owned by `RaftMember`.
+/// The timeouts also double with each further consecutive term without a leader, which means that votes take longer
+/// than candidates wait for them, for example on a slow disk. Owned by `RaftMember`.
 final class ElectionTimeouts {
     /// A shorter leadership ended early.
     static final long SOON_NANOS = 30_000_000_000L;
@@ -111,9 +111,9 @@ final class ElectionTimeouts {
         hasOverslept = false;
     }
 
-    /// True if this member itself did not run when the deadline passed. What it waited for may have arrived
-    /// and is read next. Only true once until another member is heard, so that a slow member does not wait for
-    /// ever.
+    /// True if this member was itself paused when the deadline passed: the awaited message may have arrived and
+    /// will be read next. True only once until a message from another member is received, so that a slow member
+    /// does not wait forever.
     boolean wasAsleep(long deadlineNanos, long nowNanos) {
         if (hasOverslept || nowNanos - deadlineNanos < config.retry().minNanos()) return false;
         hasOverslept = true;

@@ -60,8 +60,8 @@ public sealed interface Event {
     /// token.
     record Read(long token) implements Event {}
 
-    /// As follower: the safe end (Raft's commit index) as the leader told it, but not above the part of the
-    /// log that is known to equal the leader's.
+    /// As follower: the safe end (Raft's commit index) reported by the leader, capped at the part of the log that
+    /// is known to match the leader's.
     record CommittedTo(long position) implements Event {}
 
     /// This member belongs to a newer generation from now on. What it knew to be committed may be cut off.

@@ -5,8 +5,8 @@ import java.util.OptionalInt;
 
 /// The follower role: follows a leader, or waits for one.
 ///
-/// Its deadline is the election timeout. Hearing from the leader and granting a vote restart it, granting a
-/// pre-vote extends it, a broken connection to the leader shortens it.
+/// Its deadline is the election timeout. A message from the leader or granting a vote resets it, granting a pre-vote
+/// extends it, and losing the connection to the leader shortens it.
 final class Follower implements RoleState {
     private final RaftMember member;
     private final OptionalInt leader;
@@ -64,7 +64,7 @@ final class Follower implements RoleState {
         if (leader.isEmpty()) return "no leader";
         if (isLost) return "lost the connection to the leader, member " + leader.getAsInt();
         long silentMillis = (member.nowNanos() - heardNanos) / 1_000_000;
-        return "heard nothing from the leader, member " + leader.getAsInt() + ", for " + silentMillis + " ms";
+        return "no message from the leader, member " + leader.getAsInt() + ", for " + silentMillis + " ms";
     }
 
     @Override

@@ -8,11 +8,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The forced recoveries that a shard has gone through, oldest first. Pure.
+/// The history of a shard's forced recoveries, oldest first. Pure.
 ///
-/// Each begins a generation, whose terms are above all of the generations before. Raft's guarantees hold within a
-/// generation; of an earlier one, only what the founder's log had is kept. Members of different generations exchange
-/// nothing but their generations.
+/// Each recovery begins a generation, whose terms are higher than those of all earlier generations. Raft's guarantees
+/// hold within a generation; from an earlier one, only what was in the founder's log survives. Members of different
+/// generations exchange nothing but their generations.
 public record Generation(List<Founding> foundings) {
     /// That of a shard which was never recovered.
     public static final Generation FIRST = new Generation(List.of());
@@ -26,14 +26,14 @@ public record Generation(List<Founding> foundings) {
     /// Older foundings are forgotten: a member that has missed as many is a rival.
     public static final int MAX_FOUNDINGS = 64;
 
-    /// One forced recovery. Member `founder` went on alone with its log, which the generations before have up to `fork`
-    /// at most. `id` is drawn at random, and tells apart recoveries that did not know of each other.
+    /// One forced recovery. Member `founder` continued alone with its log, which earlier generations share at most
+    /// up to `fork`. `id` is random, and distinguishes recoveries that were unaware of each other.
     public record Founding(long firstTerm, long id, int founder, LogEnd fork) {
         public Founding {
             if (firstTerm <= fork.term() || firstTerm < TERMS)
-                throw new IllegalArgumentException("no generation begins with term " + firstTerm + " after " + fork);
+                throw new IllegalArgumentException("a generation cannot begin with term " + firstTerm + " after " + fork);
             if (founder < 0 || founder >= VotingConfiguration.MAX_NUMBERS)
-                throw new IllegalArgumentException("no member has number " + founder);
+                throw new IllegalArgumentException("invalid member number: " + founder);
         }
     }
 
@@ -113,8 +113,8 @@ public record Generation(List<Founding> foundings) {
         return after(term).mapToLong(founding -> founding.fork.position()).min().orElse(Long.MAX_VALUE);
     }
 
-    /// Up to where this generation surely continues `log`, which has no record of it; the log's start if that cannot
-    /// be told.
+    /// The position up to which this generation certainly matches `log`, which has no record of this generation;
+    /// the start of the log if that cannot be determined.
     public long sharedWith(TermHistory log, long lastTerm, long committed) {
         long shared = log.end();
         for (var founding : after(lastTerm).toList()) {

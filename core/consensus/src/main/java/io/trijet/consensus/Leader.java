@@ -4,8 +4,8 @@ package io.trijet.consensus;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The leader role: tracks each member's progress, commits, confirms reads, transfers the leadership, and
-/// steps down without a majority.
+/// The leader role: tracks each member's progress, commits, confirms reads, transfers leadership, and steps down when
+/// it loses its quorum.
 ///
 /// Handling an acknowledgement allocates nothing, except for a resulting commit.
 final class Leader implements RoleState {
@@ -82,8 +82,8 @@ final class Leader implements RoleState {
         return member.committed() >= openedEnd;
     }
 
-    /// What to append now on the way to `wanted`. One step at a time: nothing while the configuration in force may
-    /// still be taken back, or one of an earlier leader come to light.
+    /// The next configuration to append on the way to `wanted`. One step at a time: empty while the current
+    /// configuration may still be reverted, or one from an earlier leader may still appear.
     Optional<VotingConfiguration> towards(MemberSet wanted) {
         var now = member.configuration();
         var next = now.towards(wanted);
@@ -97,10 +97,10 @@ final class Leader implements RoleState {
         long heardNanos = echoes[to];
         boolean isHeard = heardNanos != Long.MIN_VALUE
                 && heardNanos > member.nowNanos() - member.config().minElectionNanos();
-        if (to == member.self()) refuseTransfer("this member leads already");
+        if (to == member.self()) refuseTransfer("this member is already the leader");
         else if (!counting.contains(to) || !member.configuration().contains(to))
             refuseTransfer("member " + to + " does not count as a voter");
-        else if (!isHeard) refuseTransfer("member " + to + " has not answered lately");
+        else if (!isHeard) refuseTransfer("member " + to + " has not responded recently");
         else {
             var begun = new LeadershipTransfer(
                     to, member.nowNanos() + member.config().transferNanos(), false);
@@ -135,12 +135,12 @@ final class Leader implements RoleState {
         long now = member.nowNanos();
         if (now >= quorumDeadlineNanos()) {
             long silentMillis = (now - lastQuorumNanos()) / 1_000_000;
-            member.stepDown("no majority answered for " + silentMillis + " ms");
+            member.stepDown("no response from a majority for " + silentMillis + " ms");
         } else if (transfer.isPresent() && now >= transfer.get().untilNanos()) {
             var over = transfer.get();
             giveUpTransfer(
                     over.isTold()
-                            ? "member " + over.to() + " did not take over in time"
+                            ? "member " + over.to() + " did not take over leadership in time"
                             : "member " + over.to() + " did not catch up in time");
         }
     }
@@ -175,7 +175,7 @@ final class Leader implements RoleState {
         return transfer.isPresent() ? Math.min(quorum, transfer.get().untilNanos()) : quorum;
     }
 
-    /// A leader that no member hears notices that itself, at its deadline.
+    /// A leader whose messages reach no member detects that itself, at its deadline.
     @Override
     public boolean isLed() {
         return true;

@@ -7,7 +7,7 @@ public record LogEnd(long term, long position) implements Comparable<LogEnd> {
     public static final LogEnd EMPTY = new LogEnd(0, 0);
 
     public LogEnd {
-        if (term < 0 || position < 0) throw new IllegalArgumentException("no log ends at " + term + ":" + position);
+        if (term < 0 || position < 0) throw new IllegalArgumentException("invalid log end " + term + ":" + position);
     }
 
     @Override

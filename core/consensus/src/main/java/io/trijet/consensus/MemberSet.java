@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/// Members by their numbers, in rising order. Immutable; questions allocate nothing.
+/// A set of member numbers, in ascending order. Immutable; queries allocate nothing.
 public final class MemberSet {
     public static final MemberSet NONE = new MemberSet(new int[0]);
 
@@ -22,7 +22,7 @@ public final class MemberSet {
 
     public static MemberSet of(IntStream numbers) {
         int[] sorted = numbers.sorted().distinct().toArray();
-        if (sorted.length > 0 && sorted[0] < 0) throw new IllegalArgumentException("no member has number " + sorted[0]);
+        if (sorted.length > 0 && sorted[0] < 0) throw new IllegalArgumentException("invalid member number: " + sorted[0]);
         return new MemberSet(sorted);
     }
 
@@ -33,7 +33,7 @@ public final class MemberSet {
 
     /// The opposite of `bits`.
     public static MemberSet ofBits(BigInteger bits) {
-        if (bits.signum() < 0) throw new IllegalArgumentException("no set of members: " + bits);
+        if (bits.signum() < 0) throw new IllegalArgumentException("invalid member set: " + bits);
         return new MemberSet(
                 IntStream.range(0, bits.bitLength()).filter(bits::testBit).toArray());
     }

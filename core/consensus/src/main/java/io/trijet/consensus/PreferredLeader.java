@@ -3,10 +3,10 @@ package io.trijet.consensus;
 
 import java.util.OptionalLong;
 
-/// Decides when a leader hands its shard over to the member that is preferred to lead it. Pure.
+/// Decides when a leader transfers leadership of its shard to the preferred leader. Pure.
 ///
-/// Fast enough to balance a cluster again after a restart, and slow enough that an unstable member does not
-/// move the leadership each time.
+/// Fast enough to rebalance a cluster after a restart, and slow enough that a flapping member does not move leadership
+/// every time.
 public final class PreferredLeader {
     private PreferredLeader() {}
 

@@ -5,7 +5,8 @@ import java.util.List;
 
 /// Computes what a majority of a set of voters has reached. Pure; allocates nothing.
 ///
-/// The majority is always one of all voters; those that do not count now count as not having reached anything.
+/// The majority is always computed over all voters; a voter that currently does not count is treated as having reached
+/// nothing.
 final class Quorum {
     private Quorum() {}
 

@@ -8,8 +8,8 @@ import java.util.random.RandomGenerator;
 
 /// State of one Raft member that is independent of its role: hard state, end of the log, and role changes.
 ///
-/// Owned by `Consensus`. Every change of hard state or role goes through this class, so that each has its
-/// effect: the hard state is saved before any message that depends on it, and role changes are reported.
+/// Owned by `Consensus`. Every change of hard state or role goes through this class, so that each emits its effect: the
+/// hard state is saved before any message that depends on it, and role changes are reported.
 final class RaftMember {
     /// Constant settings of a member.
     record Place(ConsensusConfig config, int self, boolean isPreferred) {}
@@ -31,7 +31,7 @@ final class RaftMember {
     private boolean isEligible;
     private boolean wasEligible;
     private boolean isFailed;
-    /// The leader of the current term, once heard. Stays known when this member no longer follows it.
+    /// The leader of the current term, once known. Retained when this member no longer follows it.
     private OptionalInt leaderOfTerm = OptionalInt.empty();
 
     private RoleState roleState;
@@ -129,7 +129,7 @@ final class RaftMember {
     // Time and effects.
 
     void wakeAt(long nowNanos) {
-        assert nowNanos >= this.nowNanos : "time ran back from " + this.nowNanos + " to " + nowNanos;
+        assert nowNanos >= this.nowNanos : "time went backwards from " + this.nowNanos + " to " + nowNanos;
         this.nowNanos = nowNanos;
     }
 
@@ -169,13 +169,13 @@ final class RaftMember {
     // The log.
 
     void logEndsAt(LogEnd end) {
-        assert end.term() <= term() : "the log ends in term " + end.term() + ", but this is term " + term();
+        assert end.term() <= term() : "the log ends in term " + end.term() + ", but the current term is " + term();
         long position = end.position();
         boolean isCut = position < reached;
         if (isCut && roleState instanceof Leader) {
-            fail("the log of the leader of term " + term() + " was cut from " + reached + " to " + position);
+            fail("the log of the leader of term " + term() + " was truncated from " + reached + " to " + position);
         } else if (isCut && isEligible && position < committed) {
-            fail("the log was cut to " + position + ", but everything below " + committed + " is committed");
+            fail("the log was truncated to " + position + ", but everything below " + committed + " is committed");
         } else {
             last = end;
             reached = position;
@@ -218,7 +218,7 @@ final class RaftMember {
         isEligible = canVoteAndLead;
         if (!(roleState instanceof Follower follower)) {
             timeouts.excuse();
-            stepDown("may not vote or lead now");
+            stepDown("currently not eligible to vote or lead");
         } else if (isEligible) {
             boolean isFirst =
                     !wasEligible && place.isPreferred() && follower.leader().isEmpty();
@@ -299,7 +299,7 @@ final class RaftMember {
 
     private void ask(Candidate candidate) {
         sendToOthers(candidate.askPreVote());
-        if (candidate.isWon()) campaign(false, "there is no other member to ask");
+        if (candidate.isWon()) campaign(false, "this member is the only voter");
     }
 
     void campaign(boolean isTransfer, String why) {
@@ -316,7 +316,7 @@ final class RaftMember {
     void lead() {
         knowLeader(self());
         int majority = Quorum.majority(configuration.next().size());
-        change(new Leader(this), "a majority of " + majority + " voted for it");
+        change(new Leader(this), "elected by a majority of " + majority);
     }
 
     private void change(RoleState next, String why) {

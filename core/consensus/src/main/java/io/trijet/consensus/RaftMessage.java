@@ -12,12 +12,13 @@ public sealed interface RaftMessage {
     /// `term` is the requested one if granted, else the sender's own.
     record PreVote(long term, boolean granted) implements RaftMessage {}
 
-    /// Asks for a vote. `isTransfer`: the leader itself handed over, so a live leader is no reason to refuse.
+    /// Requests a vote. `isTransfer`: the leader itself is transferring leadership, so a live leader is no reason
+    /// to reject the request.
     record AskVote(long term, LogEnd last, boolean isTransfer) implements RaftMessage {}
 
-    /// A refusal also tells the sender of an older term that there is a newer one.
+    /// A rejection also informs a sender with an older term of the newer one.
     record Vote(long term, boolean granted) implements RaftMessage {}
 
-    /// The leader of `term` tells the target of a transfer to become a candidate now (etcd: `MsgTimeoutNow`).
+    /// The leader of `term` asks the target of a transfer to become a candidate now (etcd: `MsgTimeoutNow`).
     record TakeOver(long term) implements RaftMessage {}
 }

@@ -5,7 +5,7 @@ import java.util.OptionalInt;
 
 /// Role of a member in its current term. A higher term ends it.
 public sealed interface RaftRole {
-    /// Copies the leader's log; empty while no leader is known.
+    /// Replicates the leader's log; `leader` is empty while no leader is known.
     record Follower(OptionalInt leader) implements RaftRole {}
 
     /// Asks for pre-votes before it opens a term.

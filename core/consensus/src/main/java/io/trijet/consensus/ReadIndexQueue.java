@@ -3,7 +3,7 @@ package io.trijet.consensus;
 
 import java.util.ArrayDeque;
 
-/// Reads that wait until a majority has confirmed that this member still leads (Raft's ReadIndex). Oldest
+/// Reads that wait until a majority has confirmed that this member is still the leader (Raft's ReadIndex). Oldest
 /// first.
 ///
 /// Owned by `Leader`; bounded by `ConsensusConfig.maxReads`.

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
-/// Decides whether a shard may be recovered by force, by which member, and whether that may lose what was committed.
-/// Pure.
+/// Decides whether forced recovery of a shard is allowed, which member performs it, and whether it may lose committed
+/// records. Pure.
 public final class RecoveryRule {
     private RecoveryRule() {}
 
@@ -61,7 +61,8 @@ public final class RecoveryRule {
         return new Verdict.Possible(founder.get().member, !hasAll);
     }
 
-    /// A leader that answers speaks for itself: it may be heard and have no majority.
+    /// If the leader itself responds, only its own view counts: followers may receive its messages although it has
+    /// no majority.
     private static boolean isLed(List<Survivor> survivors) {
         var answering = MemberSet.of(survivors.stream().mapToInt(Survivor::member));
         return survivors.stream()
@@ -89,8 +90,8 @@ public final class RecoveryRule {
                         .anyMatch(survivor -> survivor.voters.equals(voters) && survivor.committed >= voters.end());
     }
 
-    /// True if the other voters cannot commit anything without the founder. Other survivors are no proof: after their
-    /// answer they may hear the old leader again, and acknowledge more.
+    /// True if the other voters cannot commit anything without the founder. Other survivors are no proof: after
+    /// responding they may reconnect to the old leader and acknowledge more records.
     private static boolean isInEveryQuorum(
             int founder, List<Survivor> counting, MemberSet voters, IntFunction<String> zoneOf) {
         var missing = voters.only(voter -> voter != founder);

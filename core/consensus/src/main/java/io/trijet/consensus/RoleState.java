@@ -12,8 +12,8 @@ sealed interface RoleState permits Follower, Candidate, Leader {
     /// (Ongaro's thesis, 4.2.3).
     boolean isLed();
 
-    /// True if the leader is known to be gone because its connection broke or it hands over, and not merely
-    /// silent.
+    /// True if the leader is known to be gone, because its connection was lost or it is transferring leadership,
+    /// and is not merely silent.
     boolean isLeaderGone();
 
     /// Called if the deadline passed while this member itself did not run. True if it waits a little longer,

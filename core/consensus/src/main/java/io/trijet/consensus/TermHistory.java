@@ -4,11 +4,11 @@ package io.trijet.consensus;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// Start of each term in a log, with the log's start and end: enough to find in one step where two logs
-/// diverge (Aeron's recording log, Kafka's leader epochs). An old history may lack its beginning.
+/// The start position of each term in a log, with the log's start and end: enough to find in one step where two logs
+/// diverge (Aeron's recording log, Kafka's leader epochs). An old history may lack its earliest terms.
 ///
-/// A term's records were written by one leader, once, one after another. So two logs that both hold records of
-/// a term are the same up to the nearer of the two places where that term ends.
+/// The records of a term were written by one leader, once and sequentially. Two logs that both hold records of a term
+/// are therefore identical up to the lower of their end positions for that term.
 public record TermHistory(long start, long end, List<Term> terms) {
     /// The position of the first record written in a term.
     public record Term(long term, long position) {}

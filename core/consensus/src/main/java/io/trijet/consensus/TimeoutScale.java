@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.consensus;
 
-/// Adapts a timeout to the silences observed, as an adaptive failure detector does: it is at least twice as
-/// long as any recent silence that ended by itself, longer after mistakes, and shorter again after a calm
-/// time.
+/// Adapts a timeout to observed pauses, as an adaptive failure detector does: it is at least twice as long as any
+/// recent pause that ended by itself, grows after false positives, and shrinks again after a stable period.
 ///
-/// A silent member on a starved machine is usually alive, and replacing it costs more than waiting. Has no
-/// clock. Not thread-safe.
+/// A silent member on an overloaded machine is usually alive, and replacing it costs more than waiting. Has no clock.
+/// Not thread-safe.
 public final class TimeoutScale {
     /// Upper limit of adapted timeouts. One that is configured to be longer stays as it is.
     public static final long LONGEST_NANOS = 10_000_000_000L;

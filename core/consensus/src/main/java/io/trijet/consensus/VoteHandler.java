@@ -8,7 +8,7 @@ import io.trijet.consensus.RaftMessage.TakeOver;
 import io.trijet.consensus.RaftMessage.Vote;
 import java.util.OptionalInt;
 
-/// Handles requests for votes, and the answers to this member's own requests.
+/// Handles vote requests, and the responses to this member's own vote requests.
 ///
 /// Owned by `Consensus`. Stateless: all state is in `RaftMember`.
 final class VoteHandler {
@@ -54,14 +54,14 @@ final class VoteHandler {
             case Candidate candidate -> {
                 boolean givesWay =
                         !candidate.isReal() && VoteRule.givesWay(member.self(), member.last(), from, ask.last());
-                if (givesWay) member.follow(OptionalInt.empty(), retryNanos, "gave way to member " + from);
+                if (givesWay) member.follow(OptionalInt.empty(), retryNanos, "yielded to member " + from);
                 yield givesWay;
             }
             case Leader _ -> false;
         };
     }
 
-    /// The sender has no leader, so it may grant a pre-vote now even if it refused one before.
+    /// The sender has no leader, so it may grant a pre-vote now even if it rejected one before.
     private void askBack(int from, AskPreVote ask) {
         if (member.roleState() instanceof Candidate candidate
                 && !candidate.isReal()
@@ -77,7 +77,7 @@ final class VoteHandler {
                 && !candidate.isReal()
                 && answer.term() == candidate.term()
                 && candidate.onYes(from)) {
-            member.campaign(false, "a majority would vote for it");
+            member.campaign(false, "won the pre-vote");
         }
     }
 
@@ -109,7 +109,7 @@ final class VoteHandler {
         switch (member.roleState()) {
             case Follower follower -> follower.waitUntil(deadlineNanos);
             case Candidate _ -> member.follow(OptionalInt.empty(), deadlineNanos, why);
-            case Leader _ -> throw new AssertionError("a leader voted for another in term " + term);
+            case Leader _ -> throw new AssertionError("a leader voted for another member in term " + term);
         }
     }
 
@@ -128,7 +128,7 @@ final class VoteHandler {
         learn(from, takeOver.term());
         var leader = member.leaderOfTerm();
         boolean isFromLeader = takeOver.term() == member.term() && leader.isPresent() && leader.getAsInt() == from;
-        if (isFromLeader && member.isEligible() && !isBusy()) member.campaign(true, "member " + from + " hands over");
+        if (isFromLeader && member.isEligible() && !isBusy()) member.campaign(true, "leadership transfer from member " + from);
     }
 
     private boolean isBusy() {
@@ -144,6 +144,6 @@ final class VoteHandler {
             member.enter(
                     new HardState(term, OptionalInt.empty()),
                     OptionalInt.empty(),
-                    "heard of term " + term + " from member " + from);
+                    "received term " + term + " from member " + from);
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.consensus;
 
-/// Decides who gets a vote (Raft 5.2, 5.4.1) or a pre-vote (Ongaro's thesis, 9.6). Pure.
+/// Decides whether to grant a vote (Raft 5.2, 5.4.1) or a pre-vote (Ongaro's thesis, 9.6). Pure.
 ///
 /// Only looks at terms and logs. The caller has already checked whether there is a live leader.
 final class VoteRule {

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.consensus;
 
-/// Which members vote: one set, or two while it changes (joint consensus: Raft 6, Ongaro's thesis 4.3). Pure;
-/// answering allocates nothing.
+/// The voting members: one set, or two during a membership change (joint consensus: Raft 6, Ongaro's thesis 4.3). Pure;
+/// queries allocate nothing.
 ///
 /// During a change `next` is the new set, and elections, commits and reads need a majority of both; otherwise `next`
-/// equals `voters`. `end` is where the record ends that says so, 0 for what a group was formed with.
+/// equals `voters`. `end` is the end position of the configuration's record, or 0 for a shard's initial configuration.
 ///
-/// A configuration holds from the moment its record is in a member's log, safe or not, and until it is cut off.
-/// One that is known to be committed also holds where its record has not arrived yet.
+/// A configuration takes effect as soon as its record is in a member's log, safe or not, and applies until that record
+/// is truncated. A configuration known to be committed also applies on members that have not received its record yet.
 public record VotingConfiguration(MemberSet voters, MemberSet next, long end) {
     /// How many vote at a time.
     public static final int MAX_VOTERS = 9;
@@ -24,9 +24,9 @@ public record VotingConfiguration(MemberSet voters, MemberSet next, long end) {
     private static void check(MemberSet set) {
         int count = set.size();
         if (count < 1 || count > MAX_VOTERS)
-            throw new IllegalArgumentException("a group must have 1 to " + MAX_VOTERS + " voters, was " + count);
+            throw new IllegalArgumentException("a broker name must have 1 to " + MAX_VOTERS + " voters, was " + count);
         if (set.at(count - 1) >= MAX_NUMBERS)
-            throw new IllegalArgumentException("numbers of members are below " + MAX_NUMBERS + ", were " + set);
+            throw new IllegalArgumentException("member numbers must be below " + MAX_NUMBERS + ", were " + set);
     }
 
     /// Members 0 to `count` - 1, as a group is formed.
@@ -55,8 +55,8 @@ public record VotingConfiguration(MemberSet voters, MemberSet next, long end) {
         return voters.contains(member) || next.contains(member);
     }
 
-    /// The next one on the way to `wanted`: both sets first, then one of them, which is the old one if the change
-    /// was taken back. This one if nothing is left to do.
+    /// The next configuration on the way to `wanted`: first the joint one, then a single set, which is the old one
+    /// if the change was cancelled. Returns this configuration if nothing is left to do.
     VotingConfiguration towards(MemberSet wanted) {
         if (isJoint()) return of(wanted.equals(voters) ? voters : next, 0);
         return wanted.equals(voters) ? this : new VotingConfiguration(voters, wanted, 0);

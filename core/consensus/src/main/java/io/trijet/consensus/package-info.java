@@ -2,14 +2,13 @@
 /// Raft's leader election and commit rule for one member, as a pure state machine: events in, effects out. No
 /// clock, disk, network, threads or other Trijet module. It knows log positions, never their content.
 ///
-/// Start with `Consensus` (the entry point) and its types `Event`, `Effect`, `RaftMessage` and `RaftRole`.
-/// Inside, `RaftMember` has the state common to all roles, and its `RoleState` that of the current one:
-/// `Follower`, `Candidate` or `Leader` (with `ReadIndexQueue` and `LeadershipTransfer`). `VoteHandler` answers
-/// candidates. Decisions are pure rules: `VoteRule`, `VotingConfiguration`, `Quorum`, `TermHistory`,
-/// `PreferredLeader`.
+/// Start with `Consensus` (the entry point) and its types `Event`, `Effect`, `RaftMessage` and `RaftRole`. Internally,
+/// `RaftMember` holds the state common to all roles, and its `RoleState` holds the state of the current role:
+/// `Follower`, `Candidate` or `Leader` (with `ReadIndexQueue` and `LeadershipTransfer`). `VoteHandler` responds to
+/// candidates. Decisions are pure rules: `VoteRule`, `VotingConfiguration`, `Quorum`, `TermHistory`, `PreferredLeader`.
 ///
-/// The driver (`replication.mode.RaftDriver`) replicates and repairs logs, sends heartbeats, and decides which
-/// members count: a voter whose disk may have forgotten something does not.
+/// The driver (`replication.mode.RaftDriver`) replicates and repairs logs, sends heartbeats, and decides which members
+/// count toward a quorum: a voter whose disk may have lost data does not.
 @NullMarked
 package io.trijet.consensus;
 

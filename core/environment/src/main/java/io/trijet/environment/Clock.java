@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.environment;
 
-/// Monotonic time for timeouts and wall-clock time for people.
+/// Monotonic time for timeouts, and wall-clock time for timestamps.
 public interface Clock {
     /// Monotonic nanoseconds. Only differences have a meaning. Use this for timeouts.
     long nanos();

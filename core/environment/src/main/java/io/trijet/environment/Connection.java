@@ -5,7 +5,8 @@ import java.lang.foreign.MemorySegment;
 
 /// A client's connection as the broker sees it.
 ///
-/// Any thread may call. Frames pushed from one thread leave in that order; what a lane's pass pushes leaves together.
+/// Thread-safe. Frames pushed from one thread are sent in order; frames pushed during one pass of a lane are sent
+/// together.
 public interface Connection {
     /// The client's address.
     Address remote();

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 
 /// The files of one directory.
 ///
-/// A name is a plain file name without separators. What was not forced may be lost or damaged by a power cut.
-/// That includes names: they survive one only after `forceNames` (POSIX: fsync of the directory).
+/// A name is a plain file name without separators. Data that was not fsynced may be lost or corrupted by a power
+/// failure. That includes file names: they are durable only after `forceNames` (POSIX: fsync of the directory).
 public interface Disk {
     /// Creates a new file of `size` zero bytes. Fails if the name exists. Neither size nor name is durable
     /// yet.
@@ -40,7 +40,7 @@ public interface Disk {
     /// Returns when every earlier creation, rename and deletion survives a power cut.
     void forceNames() throws IOException;
 
-    /// Like `forceNames()`, without waiting: `forced` runs on `lane`.
+    /// Asynchronous form of `forceNames()`: `forced` runs on `lane`.
     void forceNames(Lane lane, Forced forced);
 
     boolean hasDirectory(String name);
@@ -54,8 +54,8 @@ public interface Disk {
     /// Free space in bytes.
     long usableBytes() throws IOException;
 
-    /// True if bytes that exist can be overwritten on a full disk. Copy-on-write file systems (btrfs, ZFS)
-    /// need free space for that too.
+    /// True if existing bytes can be overwritten on a full disk. Copy-on-write file systems (btrfs, ZFS) need free
+    /// space even for that.
     boolean writesInPlace();
 
     /// Locks the directory for this process until the process ends. False if another process holds the lock.
@@ -72,18 +72,17 @@ public interface Disk {
         /// Reads `target.byteSize()` bytes from `position`. Fails if the file ends before.
         void read(long position, MemorySegment target) throws IOException;
 
-        /// Returns when everything written before the call survives a power cut (fsync). After a failure the
-        /// file's content is unknown: never force it again and trust it.
+        /// Returns when everything written before the call is durable (fsync). After a failure the file's
+        /// content is unknown: never retry the fsync and trust the result.
         void force() throws IOException;
 
-        /// Like `force()`, without waiting: `forced` runs on `lane`. Completions come in the order of the
-        /// calls.
+        /// Asynchronous form of `force()`: `forced` runs on `lane`. Calls complete in order.
         void force(Lane lane, Forced forced);
 
         void truncate(long size) throws IOException;
 
-        /// Releases page cache: the bytes in `[position, position + window.byteSize())` were forced and will
-        /// hardly be read soon. `window` is the part of `map`'s result for that range.
+        /// Releases page cache: the bytes in `[position, position + window.byteSize())` were fsynced and are
+        /// unlikely to be read soon. `window` is the part of `map`'s result for that range.
         void releaseCache(long position, MemorySegment window) throws IOException;
 
         /// Maps the first `size` bytes read-only; the file must have them. Later writes are visible. The
@@ -94,19 +93,19 @@ public interface Disk {
         void close() throws IOException;
     }
 
-    /// Callback for the end of a force.
+    /// Callback for the completion of an fsync.
     interface Forced {
         void done();
 
         /// The bytes may be on the disk, partly or not at all.
         void failed(IOException why);
 
-        /// A step after a successful force.
+        /// A step that follows a successful fsync.
         interface Next {
             void run() throws IOException;
         }
 
-        /// Runs `next` after the force. `failed` gets the exception of the force or of `next`.
+        /// Runs `next` after the fsync. `failed` receives the exception of the fsync or of `next`.
         static Forced then(Next next, Consumer<IOException> failed) {
             return new Forced() {
                 @Override

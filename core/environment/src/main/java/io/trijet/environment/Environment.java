@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 
 /// The interfaces through which a node reaches the outside world.
 ///
-/// `lanes` gives the lane for a shard's name; the same name always gives the same lane. `objects` is empty where no
+/// `lanes` returns the lane for a shard's name; the same name always yields the same lane. `objects` is empty if no
 /// archive is configured.
 public record Environment(
         Clock clock,

@@ -3,19 +3,19 @@ package io.trijet.environment;
 
 /// A serial executor: runs tasks one at a time, in the order in which they were posted.
 ///
-/// State owned by a lane is touched only by tasks on that lane, so it needs no locks. A task that throws ends
+/// State owned by a lane is accessed only by tasks on that lane, so it needs no locks. A task that throws terminates
 /// the lane: its state is no longer trusted, and the lane's creator stops the node.
 public interface Lane {
-    /// Enqueues internal work, such as completions and messages of other members; it is never refused. Any
+    /// Enqueues internal work, such as completions and messages from other members; it is never rejected. Any
     /// thread. If a task posts another, nothing else runs in between: long work continues with `yieldThen`.
     void post(Runnable task);
 
-    /// Enqueues a client's work. False when the lane is full: the caller must tell the client. Any thread.
+    /// Enqueues a client's work. False when the lane is full: the caller must notify the client. Any thread.
     boolean offer(Runnable task);
 
-    /// Runs `task` once at the end of the current pass, after the work that is ready now. What a pass gathered
-    /// is written, forced, sent and answered together there. On the lane only. A task deferred by a deferred
-    /// task belongs to the next pass.
+    /// Runs `task` once at the end of the current pass, after the work that is ready now. This is where a pass
+    /// batches its writes, fsyncs, sends and responses. On the lane only. A task deferred by a deferred task
+    /// belongs to the next pass.
     void defer(Runnable task);
 
     /// Yields: runs `rest` after the lane has read its sockets, looked at its timers and done what was ready.

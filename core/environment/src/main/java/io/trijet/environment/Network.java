@@ -3,14 +3,15 @@ package io.trijet.environment;
 
 import java.lang.foreign.MemorySegment;
 
-/// Best-effort messages between the members of one cluster: any may be lost, delayed, repeated or reordered.
+/// Best-effort messaging between the members of one cluster: any message may be lost, delayed, duplicated or reordered.
 ///
 /// The real network authenticates both ends and checks every message's bytes before it delivers the message. A
 /// received message was therefore sent by that member and is complete, but may be old. No message reaches two
 /// processes of a member.
 public interface Network {
-    /// The channel of nodes that are no members yet and ask to be taken in: the only one on which they are heard. They
-    /// have proved that they know the cluster's secret, as members do, and may be lost to sight like these.
+    /// The channel for nodes that are not members yet and request to join: the only channel on which their messages
+    /// are accepted. Like members, they have proved that they know the cluster's secret, and they may become
+    /// unreachable.
     String JOINING = "cluster joining";
 
     /// Sends one message: `head` followed by `body`. Never blocks and never throws: a message that cannot be

@@ -4,13 +4,13 @@ package io.trijet.environment;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
-/// Object storage: immutable bytes by name, kept by other machines. Slow, and sometimes not there.
+/// Remote object storage: immutable bytes addressed by name. Slow, and sometimes unavailable.
 ///
-/// Any thread may call, and never waits. Every call gets one answer on `lane`, in any order. A call that failed may
-/// have been carried out, or may still be.
+/// Thread-safe and non-blocking. Every call gets one response on `lane`, in any order. A call that failed may have
+/// taken effect, or may still do so.
 public interface ObjectStorage {
-    /// Stores an object. The answer is its size, and comes once the storage has it whole: whoever reads it gets what
-    /// the content had.
+    /// Stores an object. The result is its size, and is delivered once the storage holds the complete object: any
+    /// later read returns the same bytes as the content.
     void put(String name, Content content, Lane lane, Answer<Long> answer);
 
     /// Reads at most `bytes` of an object from `position` on. Fewer if it ends before.
@@ -35,7 +35,7 @@ public interface ObjectStorage {
     interface Answer<T> {
         void came(T result);
 
-        /// The message tells people what to do.
+        /// The exception's message says what the operator should do.
         void failed(IOException why);
     }
 }

@@ -3,12 +3,12 @@ package io.trijet.environment;
 
 import java.util.ArrayDeque;
 
-/// Queue of an event loop's tasks that have yielded. Decides how long they run before the loop looks at its
-/// sockets and timers again.
+/// Queue of an event loop's tasks that have yielded. Decides how long they run before the loop polls its sockets and
+/// timers again.
 ///
-/// Both event loops, the real and the simulated one, give them one turn per pass, after all tasks that were
-/// ready. A turn lasts half as long as everything else took since the last one, within bounds, so that neither
-/// side starves the other. Oldest first; a task that yields again goes to the back, so long runs share a turn.
+/// Both event loops, the real and the simulated one, give these tasks one turn per pass, after all tasks that were
+/// ready. A turn lasts half as long as all other work since the previous turn, within bounds, so that neither side
+/// starves the other. Oldest first; a task that yields again goes to the back, so long-running tasks share a turn.
 /// Owned by the loop's thread.
 public final class YieldedTasks {
     /// Shortest time of a turn, even if the loop has little else to do.

@@ -7,8 +7,8 @@ import io.trijet.protocol.body.MessageQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/// What waits to be copied from one queue. It is asked of the source anew for each report, so that a link that has
-/// fallen silent shows as unknown and not as nothing.
+/// The backlog of one queue: the messages not yet copied. It is fetched from the source for each report, so that an
+/// unresponsive link shows as unknown and not as zero.
 final class Backlog {
     /// `waiting` is -1 if it is not known. `behindMillis` is the age of the oldest message that waits; while that is
     /// not known, it goes on growing from when it last was.
@@ -47,7 +47,7 @@ final class Backlog {
     private CompletableFuture<Void> oldest(long offset) {
         return parts.source().readOne(from, offset).thenAccept(pulled -> {
             if (pulled.messages().isEmpty())
-                throw new SiteException(SiteException.Kind.BUSY, "offset " + offset + " is not served");
+                throw new SiteException(SiteException.Kind.BUSY, "offset " + offset + " is not readable");
             oldestMillis = pulled.messages().getFirst().storeTimestamp();
         });
     }

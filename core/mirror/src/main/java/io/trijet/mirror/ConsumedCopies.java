@@ -7,16 +7,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
-/// Tells whether a group has consumed, at the source, the copy of a message that was sent to the destination: a mirror
-/// in the other direction made it. Asked in the order of the destination's queue. For one group, one such queue, and
-/// one queue of the source into which it may be copied.
+/// Determines whether a consumer group has consumed, at the source, the copy that a mirror in the opposite direction
+/// made of a message sent to the destination. Queried in the order of the destination's queue. An instance covers one
+/// group, one destination queue, and one source queue into which that queue may be mirrored.
 final class ConsumedCopies {
     /// That queue of the source as it is now. The group has consumed all before `consumedEnd`. No message before
     /// `offsetAt` a time was stored then or later.
     record Origin(QueueScan queue, long consumedEnd, LongFunction<CompletableFuture<Long>> offsetAt) {}
 
     private final Predicate<CopyMark> isOfDestination;
-    /// The last original that was asked about, and the offset before which its copy is not.
+    /// The offset of the last original that was queried, and the offset below which its copy is known not to be.
     private long asked = Long.MAX_VALUE;
 
     private long searchedTo;

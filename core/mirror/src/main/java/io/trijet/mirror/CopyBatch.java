@@ -15,10 +15,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.zip.InflaterInputStream;
 
-/// The copies of some originals, as one send. Pure.
+/// A batch of copied messages, sent in one request. Pure.
 ///
-/// A send has one `sysFlag`, which says whether its bodies are compressed. They stay as they are where all agree. Else
-/// those in zlib, the clients' default, are unpacked, so that a mix of small and large messages is not sent one by one.
+/// A send request has one `sysFlag`, which indicates whether its bodies are compressed. If all bodies agree, they are
+/// left unchanged. Otherwise those compressed with zlib, the clients' default, are decompressed, so that a mix of small
+/// and large messages is not sent one by one.
 record CopyBatch(List<StoredMessage> originals, List<BatchBody.Part> parts, int sysFlag) {
     /// Brokers take 4 MiB by default.
     static final int MOST_BYTES = 1 << 20;

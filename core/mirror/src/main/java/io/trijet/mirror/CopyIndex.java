@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Where this mirror's copies are in a queue of the destination, as far as it remembers, so that they need not be read
-/// back. It may forget any.
+/// A cache of the offsets of this mirror's copies in a destination queue, so that they need not be read back. Any entry
+/// may be evicted.
 final class CopyIndex {
     static final int MOST_RUNS = 1_000;
 
-    /// The copies from `begin` up to `end` are of consecutive originals, of which the first has `mark`.
+    /// The messages from `begin` up to `end` are copies of consecutive originals, the first of which has `mark`.
     record Run(long begin, long end, CopyMark mark) {
         CopyMark at(long offset) {
             return mark.plus(offset - begin);

@@ -6,12 +6,13 @@ import io.trijet.protocol.message.MessageProperties;
 import io.trijet.protocol.message.StoredMessage;
 import java.util.Optional;
 
-/// Place of a copied message in the cluster that it is from, as a property of the copy. `mirror` is the name of who
-/// copied it. Pure.
+/// The location of a mirrored message in its source cluster, stored as a property of the copy. `mirror` is the name of
+/// the mirror that copied it. Pure.
 record CopyMark(String mirror, String brokerName, int queueId, long offset) {
-    /// Where a copy is from.
+    /// The source location of a copy.
     static final String PLACE = "MIRRORED_FROM";
-    /// Its topic. An application may pass all properties on to a message of another topic, which is no copy.
+    /// The copy's topic. An application may pass all properties on to a message of another topic, which is not a
+    /// copy.
     static final String TOPIC = "MIRRORED_TOPIC";
     /// When its original was sent, and when it was stored there: epoch milliseconds.
     static final String SENT_AT = "MIRRORED_SENT_AT";
@@ -19,7 +20,7 @@ record CopyMark(String mirror, String brokerName, int queueId, long offset) {
     static final String STORED_AT = "MIRRORED_STORED_AT";
     private static final String SEPARATOR = "/";
 
-    /// Empty for a message that is no copy.
+    /// Empty for a message that is not a copy.
     static Optional<CopyMark> of(StoredMessage message) {
         var properties = message.properties();
         var parts = properties.get(PLACE).orElse("").split(SEPARATOR, -1);
@@ -60,7 +61,7 @@ record CopyMark(String mirror, String brokerName, int queueId, long offset) {
         return brokerName.equals(queue.brokerName()) && queueId == queue.queueId();
     }
 
-    /// That of the copy of a message so much further on.
+    /// The mark of the copy of the message `count` offsets later.
     CopyMark plus(long count) {
         return new CopyMark(mirror, brokerName, queueId, offset + count);
     }

@@ -9,9 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// The properties of a copy: keys, tag and those of the application, with the `CopyMark`. Pure.
+/// The properties of a mirrored message: keys, tag and the application's properties, plus the `CopyMark`. Pure.
 final class CopyProperties {
-    /// On a copy whose properties were too large with the mark: how many of the largest it lacks.
+    /// Set on a copy whose properties exceeded the size limit with the mark added: the number of largest properties
+    /// that were dropped.
     static final String LEFT_OUT = "MIRRORED_LEFT_OUT";
     /// Leaves room for what the destination adds.
     static final int MOST_BYTES = MessageProperties.MAX_BYTES - 256;

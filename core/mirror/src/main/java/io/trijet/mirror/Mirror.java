@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Running copy of one cluster's topics in another. It keeps nothing of its own: all that a start needs is in the two
-/// clusters.
+/// Continuously copies one cluster's topics to another. It is stateless: everything that a restart needs is stored in
+/// the two clusters.
 public final class Mirror {
     /// So many queues hold messages at a time, each about 1 MiB.
     private static final int QUEUES_AT_ONCE = 64;
@@ -22,13 +22,14 @@ public final class Mirror {
     private static final long BETWEEN_TRIES_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
 
-    /// `name` tells mirrors apart. `topics` and `groups` are names with `*`, separated by commas. `bytesPerSecond` may
-    /// be 0: as fast as it goes. Once in each `interval` it reports, and copies the groups' progress.
+    /// `name` distinguishes mirrors. `topics` and `groups` are comma-separated names that may contain `*`. A
+    /// `bytesPerSecond` of 0 means unlimited. Once per `interval` the mirror reports its status and copies the
+    /// groups' offsets.
     public record Wish(String name, String topics, String groups, long bytesPerSecond, Duration interval) {
         public Wish {
             if (!name.matches("[A-Za-z0-9_-]{1,64}"))
                 throw new IllegalArgumentException(
-                        "a mirror's name has 1 to 64 letters, digits, - and _, was '" + name + "'");
+                        "a mirror name must consist of 1 to 64 letters, digits, - and _, was '" + name + "'");
             if (bytesPerSecond < 0)
                 throw new IllegalArgumentException("the limit must not be negative, was " + bytesPerSecond);
             if (interval.toNanos() < POLL_NANOS)
@@ -37,7 +38,7 @@ public final class Mirror {
         }
     }
 
-    /// Hears how it goes.
+    /// Receives status reports and notices.
     public interface Listener {
         /// What an operator should know.
         void note(String text);
@@ -101,7 +102,7 @@ public final class Mirror {
     private CompletableFuture<Void> begin() {
         var _ = end.whenComplete((_, _) -> copiers().forEach(QueueCopier::stop));
         return patiently(TRIES, this::look).thenRun(() -> {
-            if (watch.topics().isEmpty()) listener.note("no topic of the source matches yet: " + wish.topics);
+            if (watch.topics().isEmpty()) listener.note("no topic at the source matches yet: " + wish.topics);
             long interval = wish.interval.toNanos();
             every(INTERVALS_BETWEEN_LOOKS * interval, this::look);
             every(interval, () -> copyProgress(false));

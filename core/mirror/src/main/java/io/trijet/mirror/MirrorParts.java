@@ -5,9 +5,11 @@ import io.trijet.protocol.body.MessageQueue;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/// What the pieces of a mirror share. `name` is the mirror's; `notes` hears what an operator should know.
+/// The state shared by the components of a mirror. `name` is the mirror's name; `notes` receives notices for the
+/// operator.
 record MirrorParts(String name, SiteQueues source, SiteQueues destination, MirrorTimer timer, Consumer<String> notes) {
-    /// A copy is stored after its original, but by another site's clock. One that seems still earlier is not found.
+    /// A copy is stored after its original, but timestamped by another site's clock. A copy whose timestamp is
+    /// earlier by more than this is not found.
     static final long CLOCKS_DIFFER_MILLIS = Duration.ofMinutes(5).toMillis();
 
     /// For people.

@@ -4,7 +4,7 @@ package io.trijet.mirror;
 import io.trijet.environment.Clock;
 import java.util.concurrent.CompletableFuture;
 
-/// The time of a mirror.
+/// The clock and timers of a mirror.
 public interface MirrorTimer extends Clock {
     /// Completes after so long, on the mirror's thread.
     CompletableFuture<Void> after(long nanos);

@@ -12,7 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// One topic of a mirror: its queues at both sites, and a copier for each of the source's that has a pair.
+/// One topic of a mirror: its queues at both sites, and a copier for each source queue that is paired with a
+/// destination queue.
 final class MirroredTopic {
     private final String name;
     private final SortedMap<MessageQueue, QueueCopier> copiers = new TreeMap<>();
@@ -71,7 +72,7 @@ final class MirroredTopic {
         return added;
     }
 
-    /// The source's queues that nothing copies.
+    /// The source queues that have no copier.
     List<MessageQueue> unpaired() {
         return queues(source).stream()
                 .filter(queue -> !copiers.containsKey(queue))

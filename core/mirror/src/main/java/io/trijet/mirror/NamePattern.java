@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Names of topics or groups, separated by commas, in which `*` stands for any characters. Pure.
+/// A comma-separated list of topic or consumer group names, in which `*` matches any characters. Pure.
 record NamePattern(Pattern pattern) {
     static NamePattern of(String text) {
         var names = Arrays.stream(text.split(",", -1))

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Puts one consumer group at the destination where it is at the source (`ProgressSearch`), in every queue of the
-/// topics that it reads: without an offset it might begin at the end.
+/// Translates one consumer group's offsets from the source to the destination (`ProgressSearch`), for every queue of
+/// the topics that it consumes: without an offset the group might start at the end of a queue.
 final class OffsetTranslator {
     private static final ConsumeStats.Progress NONE = new ConsumeStats.Progress(0, 0, 0, 0);
 
@@ -55,11 +55,10 @@ final class OffsetTranslator {
                     .toList();
             if (moved.isEmpty()) return Steps.done();
             return destination.hasConsumers(group).thenCompose(isBusy -> {
-                // Those who consume the copies know better.
+                // Consumers that are active at the destination take precedence.
                 if (isBusy && round.isLast)
                     parts.notes()
-                            .accept("warning: group " + group
-                                    + " has consumers at the destination, so its progress is not copied");
+                            .accept("warning: group " + group + " has consumers at the destination, so its offsets are not copied");
                 return isBusy
                         ? Steps.done()
                         : known(config)
@@ -88,8 +87,7 @@ final class OffsetTranslator {
                 .sum();
         if (count > 0)
             parts.notes()
-                    .accept("warning: " + count + " retries of group " + group
-                            + " wait at the source, and are not copied");
+                    .accept("warning: " + count + " retry messages of group " + group + " are pending at the source and are not copied");
     }
 
     private CompletableFuture<SortedMap<MessageQueue, ConsumeStats.Progress>> known(GroupConfig config) {
@@ -141,22 +139,22 @@ final class OffsetTranslator {
                                 if (safe < stop.nextOffset())
                                     throw new SiteException(
                                             SiteException.Kind.BUSY,
-                                            "the offset in " + MirrorParts.text(target) + " was not kept");
+                                            "the offset commit for " + MirrorParts.text(target) + " did not take effect");
                                 return true;
                             });
                 }));
     }
 
-    /// With mirrors in both directions most rounds end at a message that is still on its way, so it is told once.
+    /// With mirrors in both directions most rounds stop at a message that is still in transit, so this is reported
+    /// only once.
     private void tellHeld(MessageQueue target, long offset) {
         if (told.add(target))
             parts.notes()
                     .accept(
-                            "group " + group + " stays at offset " + offset + " of " + MirrorParts.text(target)
-                                    + " at the destination: it has consumed that message at neither site. It gets all that follows, also what it has consumed at the source");
+                            "group " + group + " stays at offset " + offset + " of " + MirrorParts.text(target) + " at the destination: it has not consumed that message at either site. It will receive" + " all later messages, including those it has already consumed at the source");
     }
 
-    /// The source's queues into which a mirror in the other direction may copy the target.
+    /// The source queues into which a mirror in the opposite direction may copy the target queue.
     private static List<MessageQueue> partners(MirroredTopic topic, MessageQueue target, Round round) {
         var prefix = PairRegistry.key(topic.name(), "");
         var recorded =

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
-/// The `QueuePairs` of all mirrors into one cluster, in the key-value table of its name servers: under `TOPIC/MIRROR`.
-/// Those of RocketMQ share nothing, so each is asked and told.
+/// The `QueuePairs` of all mirrors into one cluster, stored in the key-value table of its name servers under
+/// `TOPIC/MIRROR`. RocketMQ's name servers share no state, so each one is read and written.
 record PairRegistry(SiteCalls calls) {
     static final String NAMESPACE = "TRIJET_MIRROR";
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/// Copies the progress of all consumer groups that are wanted. One round at a time.
+/// Copies the offsets of all selected consumer groups, one round at a time.
 final class ProgressCopier {
     private static final int GROUPS_AT_ONCE = 8;
     private static final int QUEUES_AT_ONCE = 32;
@@ -25,8 +25,8 @@ final class ProgressCopier {
         this.wanted = wanted;
     }
 
-    /// A group that is refused does not keep the others back, and fails the round in the end. `isLast`: somebody takes
-    /// over after it.
+    /// A group whose request is rejected does not block the others, but fails the round at its end. `isLast`: this
+    /// is the final round before a takeover.
     CompletableFuture<Void> copy(List<MirroredTopic> topics, boolean isLast) {
         var source = parts.source().calls();
         return new PairRegistry(source)
@@ -48,7 +48,7 @@ final class ProgressCopier {
         var progress = groups.computeIfAbsent(group.name(), name -> new OffsetTranslator(parts, name));
         return Steps.orElse(progress.copy(group, round), failure -> {
             throw new SiteException(
-                    failure.kind(), "the progress of group " + group.name() + " is not copied: " + failure.why());
+                    failure.kind(), "cannot copy the offsets of group " + group.name() + ": " + failure.why());
         });
     }
 }

@@ -8,14 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/// Finds where a consumer group goes on in a queue of the destination: at the first message that it has consumed at
-/// neither site. For one search.
+/// Finds the offset at which a consumer group resumes in a destination queue: the first message that it has not
+/// consumed at either site. One instance per search.
 ///
-/// It judges every message on its way, by the `CopyIndex` where it can. A binary search would be wrong: a send that was
-/// given up may be stored after later ones.
+/// It examines every message in turn, using the `CopyIndex` where possible. A binary search would be wrong: an
+/// abandoned send may be stored after later ones.
 final class ProgressSearch {
-    /// What the group has done at the source. `wanted` is its next offset in the queue of a copy's original; `others`
-    /// tells whether it has consumed a message that this mirror did not bring.
+    /// The group's progress at the source. `wanted` is its next offset in the queue of a copy's original; `others`
+    /// returns whether it has consumed a message that this mirror did not copy.
     record AtSource(
             String mirror,
             ToLongFunction<CopyMark> wanted,
@@ -64,7 +64,7 @@ final class ProgressSearch {
         });
     }
 
-    /// Up to `end` there are copies of consecutive originals, from the one with this mark on.
+    /// The messages up to `end` are copies of consecutive originals, starting with the one that has this mark.
     private Optional<Stop> pass(CopyMark mark, long end) {
         at += Math.clamp(source.wanted.applyAsLong(mark) - mark.offset(), 0, end - at);
         return at < end ? Optional.of(new Stop(at, false)) : Optional.empty();

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 
 /// Copies one queue to another, in order: one send at a time, and the next only after its acknowledgement.
 ///
-/// After any failure it drops what it has read, and asks its `ResumePoint`. It holds messages only during its turn, so
-/// a thousand queues need no more memory than a few.
+/// After any failure it discards what it has read and consults its `ResumePoint`. It holds messages only during its
+/// turn, so a thousand queues need no more memory than a few.
 final class QueueCopier {
     private static final long RESTS_AFTER_TROUBLE_NANOS = Duration.ofSeconds(1).toNanos();
     /// A broker may answer at once where it should wait.
@@ -48,7 +48,7 @@ final class QueueCopier {
     private long committedNanos;
     private boolean isStopped;
 
-    /// `index` is shared by all that copy to that queue.
+    /// `index` is shared by all copiers that write to that queue.
     QueueCopier(Shared shared, MessageQueue from, MessageQueue to, CopyIndex index) {
         this.shared = shared;
         this.from = from;
@@ -83,7 +83,7 @@ final class QueueCopier {
             });
         if (nextOffset < seenEnd)
             return shared.turns.take(() -> parts.source().read(from, nextOffset).thenCompose(this::got));
-        // Only a queue that was just read waits for messages: the others have a success to tell first.
+        // Only a queue that was just read successfully long-polls: the others must report a success first.
         var asked = succeededMillis > 0 && trouble.isEmpty()
                 ? parts.source().await(from, nextOffset)
                 : parts.source().read(from, nextOffset);
@@ -105,13 +105,13 @@ final class QueueCopier {
         seenEnd = pulled.end();
         if (!pulled.messages().isEmpty())
             return gather(pulled).thenCompose(this::copy).thenRun(this::succeeded);
-        // A replica that does not lead tells the queue's beginning, but moves nobody.
+        // A follower reports the queue's minimum offset, but does not respond that the offset has moved.
         if (pulled.begin() > nextOffset) {
             goneCount += Math.max(0, pulled.begin() - Math.max(nextOffset, goneTo));
             goneTo = nextOffset = pulled.begin();
         } else if (pulled.isMoved()) {
             throw new SiteException(
-                    SiteException.Kind.BUSY, "the source does not have offset " + nextOffset + " any more");
+                    SiteException.Kind.BUSY, "offset " + nextOffset + " no longer exists at the source");
         } else {
             nextOffset = Math.max(nextOffset, pulled.nextOffset());
         }
@@ -146,7 +146,7 @@ final class QueueCopier {
         return messages.stream().mapToLong(StoredMessage::storedBytes).sum();
     }
 
-    /// What is a copy itself stays where it is: else two mirrors would send it to and fro.
+    /// Messages that are themselves copies are skipped: otherwise two mirrors would send them back and forth.
     private CompletableFuture<Void> copy(List<StoredMessage> read) {
         var left = read.stream()
                 .filter(message -> CopyMark.of(message).isEmpty())
@@ -182,9 +182,7 @@ final class QueueCopier {
             index.add(firstOffset + i, mark(originals.get(i)));
             if (batch.parts().get(i).properties().contains(CopyProperties.LEFT_OUT))
                 parts.notes()
-                        .accept("warning: the copy of offset "
-                                + originals.get(i).queueOffset() + " of " + MirrorParts.text(from)
-                                + " lacks its largest properties: with the mirror's own they exceed 32 KiB");
+                        .accept("warning: the largest properties were dropped from the copy of offset " + originals.get(i).queueOffset() + " of " + MirrorParts.text(from) + ": together with the mirror's own properties they exceed 32 KiB");
         }
         var last = originals.getLast();
         resume.copied(new QueueScan.Entry(
@@ -194,7 +192,8 @@ final class QueueCopier {
         copiedBytes += bytes(originals);
     }
 
-    /// So that the source shows how far the mirror is. If it fails, the copies at the destination say the same.
+    /// Commits the mirror's offset, so that the source shows its progress. If this fails, the copies at the
+    /// destination hold the same information.
     CompletableFuture<Void> commit() {
         if (nextOffset == committedOffset) return Steps.done();
         committedNanos = parts.timer().nanos();

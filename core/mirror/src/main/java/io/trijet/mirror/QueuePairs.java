@@ -14,10 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Which queue of a topic is copied to which. A broker name goes to one broker name, and queues keep their numbers
-/// where there are enough. A pair stays as long as its target exists. Pure.
+/// The mapping of a topic's source queues to destination queues. A broker name maps to one broker name, and queues keep
+/// their ids if the destination has enough queues. A pair is kept as long as its target exists. Pure.
 ///
-/// As text: `broker-a>broker-x:0,1,0;broker-b>broker-y:0`, with the target of each source queue from 0 on.
+/// Text form: `broker-a>broker-x:0,1,0;broker-b>broker-y:0`, which lists the target of each source queue, starting with
+/// queue 0.
 record QueuePairs(SortedMap<String, Targets> bySource) {
     static final QueuePairs NONE = new QueuePairs(new TreeMap<>());
     private static final Pattern PART = Pattern.compile("([^>;]+)>([^;]+):([0-9,]+)");

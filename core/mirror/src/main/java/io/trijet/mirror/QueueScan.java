@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
-/// Searches one queue, page by page, and keeps the last page. One search at a time.
+/// Searches one queue, page by page, and caches the last page. One search at a time.
 final class QueueScan {
     /// `mark` is empty for an original. `storedMillis` is when the original was stored, also for a copy.
     record Entry(long offset, long storedMillis, Optional<CopyMark> mark) {}
@@ -45,7 +45,7 @@ final class QueueScan {
         if (offset >= pageOffset && offset < page.nextOffset) return Steps.done();
         return pages.apply(offset).thenAccept(read -> {
             if (read.nextOffset <= offset)
-                throw new SiteException(SiteException.Kind.BUSY, "offset " + offset + " is not served yet");
+                throw new SiteException(SiteException.Kind.BUSY, "offset " + offset + " is not readable yet");
             page = read;
             pageOffset = offset;
         });

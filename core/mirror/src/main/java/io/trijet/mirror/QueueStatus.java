@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.mirror;
 
-/// Progress of one queue's copy. `waiting` is the number of messages yet to be copied, or -1 while that is not known.
-/// `behindMillis` is how long ago the next was stored at most, `succeededMillis` the epoch time of the last round
-/// without a failure, or 0. `gone` is the number that the source had deleted before they were copied. `trouble` is
-/// empty while all goes well.
+/// The mirroring status of one queue. `waiting` is the number of messages not yet copied, or -1 if unknown.
+/// `behindMillis` is an upper bound on the age of the next message, and `succeededMillis` is the epoch time of the last
+/// successful round, or 0. `gone` is the number of messages that the source deleted before they were copied. `trouble`
+/// is the current error, or empty.
 public record QueueStatus(
         String topic,
         String broker,

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Finds where the copy of one queue goes on, at a start and after every failure.
+/// Finds the offset at which mirroring of one queue resumes, at startup and after every failure.
 ///
-/// It believes an offset only where the destination has a copy of the message before it, and the source still has that
-/// same message there. So a lost answer, a source that has lost its end, a topic that was made anew and a second
-/// destination all lead to messages twice at worst, never to a gap.
+/// It trusts an offset only if the destination has a copy of the preceding message and the source still has that same
+/// message at that offset. A lost response, a source that has lost its log tail, a recreated topic and a second
+/// destination therefore cause duplicates at worst, never a gap.
 final class ResumePoint {
-    /// How far back the last copies are looked for, among what others sent to the queue.
+    /// How far back to search for the last copies among the messages that other producers sent to the queue.
     static final long LOOKS_BACK = 2_000;
     /// How far before the committed offset an original is looked for: one pull.
     private static final long ORIGINAL_WITHIN = 32;
@@ -84,8 +84,7 @@ final class ResumePoint {
             List<QueueScan.Entry> copies, int index, SiteQueues.Extent source) {
         if (index >= copies.size()) {
             parts.notes()
-                    .accept("the source has other messages in " + MirrorParts.text(from)
-                            + " than were copied from there: the queue is copied from its beginning");
+                    .accept("the messages in " + MirrorParts.text(from) + " at the source differ from those copied earlier: copying the queue from its beginning");
             return completedFuture(source.begin());
         }
         var copy = copies.get(index);
@@ -93,10 +92,10 @@ final class ResumePoint {
         if (offset < source.begin()) return behind(copy);
         if (offset >= source.end()) return behindNewestThatFits(copies, 2 * index + 1, source);
         return parts.source().readOne(from, offset).thenCompose(pulled -> {
-            // After a forced recovery the source says itself where the logs have parted.
+            // After a forced recovery the source itself reports where the logs diverged.
             if (pulled.isMoved()) return completedFuture(Math.min(pulled.nextOffset(), offset + 1));
             if (pulled.messages().isEmpty())
-                throw new SiteException(SiteException.Kind.BUSY, "offset " + offset + " is not served yet");
+                throw new SiteException(SiteException.Kind.BUSY, "offset " + offset + " is not readable yet");
             return pulled.messages().getFirst().storeTimestamp() == copy.storedMillis()
                     ? behind(copy)
                     : behindNewestThatFits(copies, 2 * index + 1, source);
@@ -108,8 +107,8 @@ final class ResumePoint {
         return completedFuture(originalOffset(copy) + 1);
     }
 
-    /// The offset that was committed at the source may be of another destination, to which a mirror with this name
-    /// copies.
+    /// The offset committed at the source may belong to another destination, written by a mirror with the same
+    /// name.
     private CompletableFuture<Long> byCommitted(SiteQueues.Extent source, SiteQueues.Extent target) {
         return parts.source().committed(parts.source().reader(), from).thenCompose(committed -> {
             if (committed <= source.begin() || committed > source.end()) return completedFuture(source.begin());

@@ -6,10 +6,10 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
-/// Lets scans of one queue share what they read. Several consumer groups, and queues that are copied into one, search
-/// the same messages at the same time, and each page crosses the link with all its bodies.
+/// Lets scans of one queue share the pages they read. Several consumer groups, and several queues that are mirrored
+/// into one, search the same messages at the same time, and each page crosses the link with all its message bodies.
 ///
-/// A scan gets only pages that were asked for after it began, so it sees nothing older than if it read them itself.
+/// A scan gets only pages that were requested after it began, so it sees nothing older than if it had read them itself.
 final class SharedPages {
     static final int MOST_PAGES = 128;
 

@@ -21,8 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/// Brings requests to the name servers of one cluster and to the leaders of its broker names. It asks who leads when it
-/// does not know, and forgets a leader that fails.
+/// Routes requests to the name servers of one cluster and to the leaders of its broker names. It looks up leaders on
+/// demand, and evicts a cached leader after a failure.
 final class SiteCalls {
     static final long TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
     private static final long NAME_SERVER_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
@@ -120,7 +120,7 @@ final class SiteCalls {
             } catch (MalformedJsonException | MalformedMessageException | IllegalArgumentException e) {
                 throw new SiteException(
                         SiteException.Kind.REFUSED,
-                        "the answer of " + to + " to request " + call.code() + " is malformed: " + e.getMessage());
+                        "the response from " + to + " to request " + call.code() + " is malformed: " + e.getMessage());
             }
         });
     }

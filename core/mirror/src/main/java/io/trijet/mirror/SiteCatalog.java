@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
-/// Requests about the topics and consumer groups of one cluster. Each fails unless every broker name answers.
+/// Requests for the topics and consumer groups of one cluster. Each fails unless every broker name responds.
 record SiteCatalog(SiteCalls calls) {
     private static final int PAGE = 2_000;
 
@@ -99,8 +99,8 @@ record SiteCatalog(SiteCalls calls) {
                 _ -> true));
     }
 
-    /// How far the group is in every queue of which a broker tells. Brokers may refuse to tell of a group that they do
-    /// not know.
+    /// The group's progress in every queue that a broker reports. Brokers may reject the request for a group that
+    /// they do not know.
     CompletableFuture<SortedMap<MessageQueue, ConsumeStats.Progress>> progress(String group) {
         var queues = new TreeMap<MessageQueue, ConsumeStats.Progress>();
         return onEach(broker -> Steps.orIf(

@@ -6,7 +6,7 @@ import io.trijet.protocol.Frame;
 import io.trijet.protocol.ResponseCode;
 import java.util.Objects;
 
-/// A cluster did not do what it was asked. It is the only failure that a mirror outlives.
+/// A failed request to a cluster. It is the only failure that a mirror survives.
 public final class SiteException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -46,7 +46,7 @@ public final class SiteException extends RuntimeException {
                 .findFirst()
                 .orElse("");
         return new SiteException(
-                kind, from + " answered request " + request + " with " + answer.code() + ": " + remark);
+                kind, from + " responded to request " + request + " with code " + answer.code() + ": " + remark);
     }
 
     public Kind kind() {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/// Requests about the queues of one cluster. It reads as consumer group `reader`.
+/// Requests for the queues of one cluster. It reads as consumer group `reader`.
 record SiteQueues(SiteCalls calls, String reader, SharedPages pages) {
     /// Brokers return fewer by default.
     private static final int MOST_MESSAGES = 1_000;

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Loops and branches over work that completes later. No loop grows the stack or keeps its earlier rounds.
+/// Loops and branches over asynchronous work. Loops neither grow the stack nor retain earlier iterations.
 final class Steps {
     private Steps() {}
 

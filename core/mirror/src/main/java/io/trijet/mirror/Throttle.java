@@ -3,7 +3,7 @@ package io.trijet.mirror;
 
 import java.util.concurrent.CompletableFuture;
 
-/// Limit of the bytes a second that all copiers send together.
+/// Limits the total bytes per second that all copiers send.
 final class Throttle {
     private final long bytesPerSecond;
     private final MirrorTimer timer;

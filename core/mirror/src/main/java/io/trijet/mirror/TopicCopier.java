@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Creates the source's topics at the destination with their type and retention, and tells where these differ. A topic
-/// that was there is never changed.
+/// Creates the source's topics at the destination with their type and retention, and reports where these differ. An
+/// existing topic is never changed.
 final class TopicCopier {
     /// What fewer brokers know comes later: RocketMQ has no size, and its version 4 ignores all.
     private static final List<String> ATTRIBUTES =
@@ -52,7 +52,7 @@ final class TopicCopier {
                 });
     }
 
-    /// A topic that is refused does not keep the others back.
+    /// A topic that is rejected does not block the others.
     private CompletableFuture<Void> create(TopicConfig topic) {
         unfinished.add(topic.name());
         var attributes = ATTRIBUTES.stream()
@@ -71,7 +71,8 @@ final class TopicCopier {
                 });
     }
 
-    /// Without the last attribute, as long as the broker refuses them. One that is only busy must not get fewer.
+    /// Retries without the last attribute as long as the broker rejects the request. A broker that is merely busy
+    /// must not get fewer attributes.
     private CompletableFuture<Boolean> put(String broker, TopicConfig topic, List<String> attributes) {
         return Steps.orElse(destination.putTopic(broker, topic, String.join(",", attributes)), failure -> {
             if (attributes.isEmpty() || failure.kind() != SiteException.Kind.REFUSED) throw failure;

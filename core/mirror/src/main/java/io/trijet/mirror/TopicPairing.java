@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Finds the topics and queues that are to be copied, pairs them, and has their copiers run. A pair is recorded at the
-/// destination before anything is copied by it.
+/// Finds the topics and queues to mirror, pairs them, and starts their copiers. A pair is recorded at the destination
+/// before any message is copied through it.
 final class TopicPairing {
     private final QueueCopier.Shared shared;
     private final MirrorParts parts;
@@ -73,8 +73,7 @@ final class TopicPairing {
         for (var topic : topics()) {
             if (names.contains(topic.name())) continue;
             parts.notes()
-                    .accept("warning: the source does not list topic " + topic.name()
-                            + " any more: it is not copied until it does");
+                    .accept("warning: the source no longer lists topic " + topic.name() + ": it is not copied until it is listed again");
             topic.copiers().values().forEach(QueueCopier::stop);
             topics.remove(topic.name());
         }
@@ -97,8 +96,7 @@ final class TopicPairing {
         if (!isRefusalTold)
             parts.notes()
                     .accept(
-                            "warning: the destination does not record which queue is copied to which (" + failure.why()
-                                    + "). A mirror that starts after either cluster has grown may pair them anew, and then messages of one queue overtake each other");
+                            "warning: the destination does not store the queue mapping (" + failure.why() + "). A mirror that starts after either cluster has grown may map the queues differently," + " which reorders messages within a queue");
         isRefusalTold = true;
         return completedFuture(false);
     }

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Lets only so many pieces of work be under way. The others wait in the order in which they came.
+/// Limits the number of concurrent tasks. The others wait in FIFO order.
 final class Turns {
     private final ArrayDeque<CompletableFuture<Void>> waiting = new ArrayDeque<>();
     private int free;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Copies topics, and the progress of their consumer groups, from one cluster to another.
+/// Mirrors topics, and the offsets of their consumer groups, from one cluster to another.
 ///
 /// Start with `Mirror`. It speaks the remoting protocol through a `MirrorLink` and waits through a `MirrorTimer`, so
-/// the command and the simulator run the same code. Everything here is on the one thread on which those two complete.
+/// the command and the simulator run the same code. Everything here runs on the single thread on which those two
+/// complete their futures.
 @NullMarked
 package io.trijet.mirror;
 

@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Requests of tools for messages, figures, connected clients and the broker itself; the last ones are for members
-/// only.
+/// Requests from admin tools for messages, statistics, connected clients and the broker itself; the last ones are for
+/// cluster members only.
 public sealed interface AdminRequest extends Request {
     List<Command> COMMANDS = List.of(
             command(
@@ -297,8 +297,7 @@ public sealed interface AdminRequest extends Request {
 
     record TransferLeader(String to) implements AdminRequest {}
 
-    /// The cluster is to have these nodes (`NodeList`). The list has a number, so that one that comes late is
-    /// refused.
+    /// Sets the nodes of the cluster (`NodeList`). The list is numbered, so that a stale one is rejected.
     record ChangeNodes(String list) implements AdminRequest {}
 
     /// Messages from an offset on, or from the time that `start` is then, or those before it from the newest on:

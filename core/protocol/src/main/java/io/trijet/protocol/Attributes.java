@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Checks the attributes of topics and groups: accepts those of RocketMQ that Trijet supports, and `reserve.size`.
-/// Pure.
+/// Validates the attributes of topics and consumer groups: accepts the RocketMQ attributes that Trijet supports, and
+/// `reserve.size`. Pure.
 ///
-/// What would have no effect is refused by its name: who asks for compaction must not find out after three
-/// days that the topic is deleted like any other (RocketMQ: `TopicAttributes`, `SubscriptionGroupAttributes`,
-/// `AttributeUtil`).
+/// An attribute that would have no effect is rejected by name: a user who requests compaction must not find out three
+/// days later that the topic's messages are deleted like any others (RocketMQ: `TopicAttributes`,
+/// `SubscriptionGroupAttributes`, `AttributeUtil`).
 public final class Attributes {
     /// How many hours a topic's messages are kept; -1: as long as the node keeps its log.
     public static final String RESERVE_TIME = "reserve.time";
@@ -47,11 +47,11 @@ public final class Attributes {
                     "UNSPECIFIED|NORMAL|FIFO|DELAY|TRANSACTION|PRIORITY|MIXED"),
             Map.of(
                     RESERVE_TIME,
-                    "write a number of hours, such as 720, or -1",
+                    "use a number of hours, such as 720, or -1",
                     RESERVE_SIZE,
-                    "write a size such as 500MiB, 10GiB or 2TiB, or -1",
+                    "use a size such as 500MiB, 10GiB or 2TiB, or -1",
                     TopicConfig.MESSAGE_TYPE,
-                    "write NORMAL, FIFO, DELAY, TRANSACTION, PRIORITY or MIXED; lite topics are not supported"));
+                    "use NORMAL, FIFO, DELAY, TRANSACTION, PRIORITY or MIXED; lite topics are not supported"));
     public static final Attributes OF_GROUP = new Attributes(Map.of(PRIORITY_FACTOR, "0?[0-9]{1,2}|100"), Map.of());
 
     /// The values that each may have, as a regular expression.
@@ -88,8 +88,8 @@ public final class Attributes {
             if (value.equals(before.get(name)) || isBuilt(name, value)) continue;
             return Optional.of("attribute " + name + "=" + value + " of " + owner + " has no effect here: "
                     + (known.containsKey(name)
-                            ? advice.getOrDefault(name, "this value is not built")
-                            : "there is no such attribute"));
+                            ? advice.getOrDefault(name, "this value is not supported")
+                            : "unknown attribute"));
         }
         return Optional.empty();
     }

@@ -33,7 +33,7 @@ final class BinaryHeader {
         int fieldsAt = remarkAt + remarkLength + 4;
         if (fieldsAt + fieldsLength != header.length)
             throw new MalformedFrameException(
-                    "the fields end at byte " + (fieldsAt + fieldsLength) + " of a header of " + header.length);
+                    "the fields end at byte " + (fieldsAt + fieldsLength) + ", but the header length is " + header.length);
         checkFields(header, fieldsAt, limits.headerFields());
         return new Frame(
                 HeaderEncoding.ROCKETMQ,
@@ -84,10 +84,10 @@ final class BinaryHeader {
         int count = 0;
         for (int at = from; at < header.length; count++) {
             if (count == maxFields) throw new MalformedFrameException("more than " + maxFields + " header fields");
-            if (header.length - at < 2) throw new MalformedFrameException("a field name is cut off at byte " + at);
+            if (header.length - at < 2) throw new MalformedFrameException("a field name is truncated at byte " + at);
             int nameLength = shortAt(header, at);
             if (nameLength < 0 || nameLength > header.length - at - 2)
-                throw new MalformedFrameException("a field name of " + nameLength + " bytes at byte " + at);
+                throw new MalformedFrameException("invalid field name length " + nameLength + " at byte " + at);
             int valueLengthAt = at + 2 + nameLength;
             at = valueLengthAt + 4 + lengthAt(header, valueLengthAt, "field value");
         }
@@ -100,7 +100,7 @@ final class BinaryHeader {
         int length = intAt(header, at);
         if (length < 0 || length > header.length - at - 4)
             throw new MalformedFrameException(
-                    "a " + what + " of " + length + " bytes at byte " + at + " of a header of " + header.length);
+                    "invalid " + what + " length " + length + " at byte " + at + "; the header length is " + header.length);
         return length;
     }
 

@@ -5,7 +5,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// A growing byte array for writing headers. Not thread-safe.
+/// A growable byte array for writing headers. Not thread-safe.
 final class ByteSink {
     private byte[] bytes;
     private int size;

@@ -33,7 +33,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// Requests about what a cluster has: topics, consumer groups, routes, key values. Some are sent to name servers.
+/// Requests for a cluster's metadata: topics, consumer groups, routes and key-value entries. Some are sent to name
+/// servers.
 public sealed interface CatalogRequest extends Request {
     List<Command> COMMANDS = List.of(
             command(
@@ -173,7 +174,7 @@ public sealed interface CatalogRequest extends Request {
                 offset < 0 ? Optional.empty() : Optional.of(offset));
     }
 
-    /// Producers ask for the template when their topic does not exist yet: it tells nothing.
+    /// Producers request the template topic when their own topic does not exist yet: its route reveals nothing.
     private static List<RequiredAccess> route(String topic) {
         return topic.equals(Names.TEMPLATE_TOPIC) ? List.of() : List.of(toTopic(topic, PUB, SUB, GET));
     }

@@ -8,10 +8,11 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
 
-/// One supported request: its code, the shard that it concerns, the replica that may answer it, how it is read, and who
-/// may send it. Other codes are refused.
+/// One supported request type: its code, the shard that it addresses, the replica that may serve it, its decoder, and
+/// who may send it. Other codes are rejected.
 ///
-/// Each is a row in the `COMMANDS` of its area, beside what stands in it: in `Request`, `ConsumerRequest` and so on.
+/// Each command is a row in the `COMMANDS` table of its area, next to its request record: in `Request`,
+/// `ConsumerRequest` and so on.
 public record Command(String name, int code, Scope scope, By by, Reader<?> reader, Needs<?> needs) {
     /// What a request concerns, and so which shard handles it.
     public enum Scope {
@@ -23,7 +24,7 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         CATALOG_AND_BROKER,
         /// State of the whole cluster: routes, clients, key values. The first shard keeps it.
         NODE,
-        /// The shard that a member names. Clients are refused.
+        /// The shard named by the sending member. Clients are rejected.
         MEMBERS
     }
 
@@ -33,10 +34,10 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
         ANY_REPLICA,
         /// The leader; without one the request waits.
         LEADER,
-        /// The leader; without one the request is refused. A consumer's progress that had waited might undo a
-        /// newer commit, and consumers repeat it anyway.
+        /// The leader; without one the request is rejected. An offset commit that had waited might overwrite a
+        /// newer one, and consumers repeat their commits anyway.
         PRESENT_LEADER,
-        /// The leader, once the first record of its term is safe: the answer tells how far the log is safe.
+        /// The leader, once the first record of its term is safe: the response reveals the safe end of the log.
         LEADER_OF_SAFE_TERM
     }
 
@@ -77,7 +78,7 @@ public record Command(String name, int code, Scope scope, By by, Reader<?> reade
             return reader.read(frame.fields(), frame.body());
         } catch (MalformedJsonException e) {
             throw new InvalidRequestException(
-                    ResponseCode.INVALID_PARAMETER, "the body of request " + code + " is wrong: " + e.getMessage(), e);
+                    ResponseCode.INVALID_PARAMETER, "the body of request " + code + " is invalid: " + e.getMessage(), e);
         }
     }
 

@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Requests of consumers for all but messages: offsets, locks, registrations.
+/// Consumer requests other than those for messages: offsets, locks and registrations.
 public sealed interface ConsumerRequest extends Request {
     List<Command> COMMANDS = List.of(
             command(

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The header fields of a frame: few, ordered, with unique names (the last one wins).
 ///
-/// Always stored as in the binary header. A linear search in a dozen entries is faster than hashing, and
-/// copying them into an answer costs one copy.
+/// Always stored in the format of the binary header. A linear search in a dozen entries is faster than hashing, and
+/// writing them into a response takes a single copy.
 ///
 /// ```
 /// ├ name length 2 ┼ name ┼ value length 4 ┼ value ┤  repeated, UTF-8
@@ -70,7 +70,7 @@ public final class Fields {
         for (var cursor = cursor(); cursor.next(); ) each.accept(cursor.name(), cursor.value());
     }
 
-    // ---- typed access for decoders: a missing required field or an invalid number refuses the request
+    // ---- typed access for decoders: a missing required field or an invalid number rejects the request
 
     String text(String name) throws InvalidRequestException {
         var value = get(name);
@@ -199,7 +199,7 @@ public final class Fields {
             block.putShort(0);
             block.putUtf8(name);
             int length = block.size() - lengthAt - 2;
-            if (length > Short.MAX_VALUE) throw new IllegalArgumentException("a field name of " + length + " bytes");
+            if (length > Short.MAX_VALUE) throw new IllegalArgumentException("a field name of " + length + " bytes is too long");
             block.setShort(lengthAt, length);
         }
     }

@@ -31,10 +31,9 @@ public final class FrameCodec {
     public static int frameBytes(int declaredLength, Limits limits) throws MalformedFrameException {
         if (declaredLength < PREFIX_BYTES - 4)
             throw new MalformedFrameException(
-                    "a frame says it has " + declaredLength + " bytes, fewer than a header has");
+                    "the declared frame length of " + declaredLength + " bytes is too short for a header");
         if (declaredLength > limits.frameBytes() - 4)
-            throw new MalformedFrameException("a frame says it has " + declaredLength + " bytes; at most "
-                    + (limits.frameBytes() - 4) + " are accepted");
+            throw new MalformedFrameException("the declared frame length is " + declaredLength + " bytes; at most " + (limits.frameBytes() - 4) + " are accepted");
         return 4 + declaredLength;
     }
 
@@ -44,15 +43,15 @@ public final class FrameCodec {
             throw new MalformedFrameException("a frame of " + bytes.byteSize() + " bytes is too short");
         if (frameBytes(bytes.get(INT, 0), limits) != bytes.byteSize())
             throw new MalformedFrameException(
-                    "a frame says it has " + bytes.get(INT, 0) + " bytes but " + (bytes.byteSize() - 4) + " are there");
+                    "the declared frame length is " + bytes.get(INT, 0) + " bytes, but the actual length is " + (bytes.byteSize() - 4));
         int word = bytes.get(INT, 4);
         int headerBytes = word & HEADER_LENGTH_MASK;
         if (headerBytes > limits.headerBytes())
             throw new MalformedFrameException(
-                    "a header of " + headerBytes + " bytes; at most " + limits.headerBytes() + " are accepted");
+                    "the header length is " + headerBytes + " bytes; at most " + limits.headerBytes() + " are accepted");
         if (headerBytes > bytes.byteSize() - PREFIX_BYTES)
             throw new MalformedFrameException(
-                    "a header of " + headerBytes + " bytes in a frame of " + bytes.byteSize());
+                    "a header of " + headerBytes + " bytes does not fit in a frame of length " + bytes.byteSize());
         var header = new byte[headerBytes];
         MemorySegment.copy(bytes, ValueLayout.JAVA_BYTE, PREFIX_BYTES, header, 0, headerBytes);
         var body = bytes.asSlice(PREFIX_BYTES + headerBytes);
@@ -60,7 +59,7 @@ public final class FrameCodec {
             case 0 -> JsonHeader.decode(header, body, limits);
             case 1 -> BinaryHeader.decode(header, body, limits);
             default ->
-                throw new MalformedFrameException("a header encoding of " + (word >>> 24) + "; 0 and 1 are known");
+                throw new MalformedFrameException("unknown header encoding " + (word >>> 24) + "; expected 0 or 1");
         };
     }
 

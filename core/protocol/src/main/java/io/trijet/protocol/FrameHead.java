@@ -6,10 +6,10 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.util.Optional;
 
-/// Reads code, opaque and flags of a frame that `FrameCodec` rejects, so that it can be answered.
+/// Reads the code, opaque and flags of a frame that `FrameCodec` rejects, so that an error response can be sent.
 ///
-/// The frame's length is known to be valid, so the next frame can be found whatever this one holds. Then only
-/// its sender is refused, not everybody who shares the connection.
+/// The frame's length is known to be valid, so the next frame can be found regardless of this one's content. Only this
+/// request is then rejected, not all clients that share the connection.
 public final class FrameHead {
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
@@ -54,8 +54,8 @@ public final class FrameHead {
         return isSend
                 ? Response.refuse(
                         ResponseCode.MESSAGE_ILLEGAL,
-                        "the message is not accepted, its properties or its body may be too large: " + why)
+                        "message rejected, its properties or body may be too large: " + why)
                 : Response.refuse(
-                        ResponseCode.INVALID_PARAMETER, "request " + head.code() + " is not accepted: " + why);
+                        ResponseCode.INVALID_PARAMETER, "request " + head.code() + " rejected: " + why);
     }
 }

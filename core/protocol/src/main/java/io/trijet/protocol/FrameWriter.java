@@ -4,7 +4,7 @@ package io.trijet.protocol;
 import io.trijet.protocol.name.Language;
 import java.lang.foreign.MemorySegment;
 
-/// Encodes frames into one reused buffer, for lanes that answer many requests.
+/// Encodes frames into one reused buffer, for lanes that respond to many requests.
 ///
 /// Owned by one lane or thread. A result is valid until the next call.
 public final class FrameWriter {

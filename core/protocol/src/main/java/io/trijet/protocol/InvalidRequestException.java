@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol;
 
-/// Thrown for a well-formed frame with invalid content: a required field is missing, or a number cannot be
-/// parsed. The sender is answered with `code` and the message; its connection stays open.
+/// Thrown for a well-formed frame with invalid content: a required field is missing, or a number cannot be parsed. The
+/// sender receives a response with `code` and the message; its connection stays open.
 public final class InvalidRequestException extends Exception {
     private final int code;
 

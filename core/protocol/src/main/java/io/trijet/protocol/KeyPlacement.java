@@ -7,9 +7,10 @@ import java.util.function.ToLongFunction;
 
 /// Maps the key of a FIFO message (its message group) to one of the `current` queues of its topic. Pure.
 ///
-/// Each key ranks all queues that could ever exist and goes to the best one that is in the set (rendezvous hashing).
-/// So a key moves only if its queue was removed, or to a queue that was added. Among the `original` queues the best one
-/// is the key's *home*, its hash modulo their number: that is where earlier versions put it.
+/// Each key ranks all queues that could ever exist and maps to the highest-ranked one that is in the set (rendezvous
+/// hashing). A key therefore moves only if its queue was removed, or to a queue that was added. Among the `original`
+/// queues the highest-ranked one is the key's *home*, its hash modulo their number, which matches the placement of
+/// earlier versions.
 ///
 /// **Changing this function reorders the messages of running clusters.** See decision 81.
 public record KeyPlacement(QueueSet original, QueueSet current) {

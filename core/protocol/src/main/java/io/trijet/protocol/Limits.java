@@ -22,15 +22,15 @@ public record Limits(
             throw new IllegalArgumentException("frame-limit must be 1 KiB to 1 GiB, was " + frameBytes);
         if (headerBytes < 256 || headerBytes > frameBytes)
             throw new IllegalArgumentException(
-                    "a frame's header must have 256 bytes up to frame-limit, was " + headerBytes);
+                    "the header limit must be between 256 bytes and frame-limit, was " + headerBytes);
         if (headerFields < 16)
             throw new IllegalArgumentException("headerFields must be at least 16, was " + headerFields);
         if (bodyBytes < 1 || bodyBytes > frameBytes)
-            throw new IllegalArgumentException("max-message must be 1 to frame-limit, was " + bodyBytes);
+            throw new IllegalArgumentException("max-message must be between 1 and frame-limit, was " + bodyBytes);
         if (propertiesBytes < 0 || propertiesBytes > Short.MAX_VALUE)
             throw new IllegalArgumentException("propertiesBytes must be 0 to 32767, was " + propertiesBytes);
         if (topicChars < 1 || topicChars > derivedTopicChars)
-            throw new IllegalArgumentException("topicChars must be 1 to derivedTopicChars, was " + topicChars);
+            throw new IllegalArgumentException("topicChars must be between 1 and derivedTopicChars, was " + topicChars);
         if (derivedTopicChars > Short.MAX_VALUE || groupChars < 1 || batchMessages < 1)
             throw new IllegalArgumentException("derivedTopicChars, groupChars or batchMessages out of range");
     }

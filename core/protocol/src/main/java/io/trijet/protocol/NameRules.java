@@ -25,21 +25,19 @@ public final class NameRules {
     /// What is wrong with a client's id; empty if it is valid. Any characters are allowed, but the length is
     /// limited, because ids are stored and shown.
     public static Optional<String> clientIdFault(String clientId) {
-        if (clientId.isEmpty()) return Optional.of("the client has no id");
+        if (clientId.isEmpty()) return Optional.of("the client id is empty");
         if (clientId.length() <= MAX_CLIENT_ID_CHARS) return Optional.empty();
-        return Optional.of("the client's id has " + clientId.length() + " characters; at most " + MAX_CLIENT_ID_CHARS
-                + " are allowed: give it a shorter instanceName");
+        return Optional.of("the client id has " + clientId.length() + " characters; at most " + MAX_CLIENT_ID_CHARS + " are allowed: set a shorter instanceName");
     }
 
     private static Optional<String> fault(String what, String name, int maxChars) {
-        if (name.isEmpty()) return Optional.of("the " + what + " has no name");
+        if (name.isEmpty()) return Optional.of("the " + what + " name is empty");
         if (name.length() > maxChars)
-            return Optional.of("the name of the " + what + " has " + name.length() + " characters; at most " + maxChars
-                    + " are allowed");
+            return Optional.of("the " + what + " name has " + name.length() + " characters; at most " + maxChars + " are allowed");
         for (int i = 0; i < name.length(); i++) {
             if (!isAllowed(name.charAt(i)))
                 return Optional.of(
-                        "the name of the " + what + " '" + name + "' may contain only letters, digits and %|_-");
+                        "the " + what + " name '" + name + "' may contain only letters, digits and %|_-");
         }
         return Optional.empty();
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// What it takes to send a request (RocketMQ: `DefaultAuthorizationContextBuilder`, `RocketMQAction`). Read from the
-/// decoded request, so that what is checked is what is done.
+/// The permissions that a request requires (RocketMQ: `DefaultAuthorizationContextBuilder`, `RocketMQAction`). Derived
+/// from the decoded request, so that what is authorized is exactly what is executed.
 @FunctionalInterface
 public interface Needs<R extends Request> {
     List<RequiredAccess> of(R request, Resource cluster);

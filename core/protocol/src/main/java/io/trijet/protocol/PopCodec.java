@@ -4,8 +4,8 @@ package io.trijet.protocol;
 import io.trijet.protocol.body.Subscription;
 import io.trijet.protocol.message.ReceiptHandle;
 
-/// Decodes and encodes the requests of consumers that pop (RocketMQ: `PopMessageRequestHeader`,
-/// `NotificationRequestHeader`, `AckMessageRequestHeader`, `ChangeInvisibleTimeRequestHeader`).
+/// Decodes and encodes the requests of POP consumers (RocketMQ: `PopMessageRequestHeader`, `NotificationRequestHeader`,
+/// `AckMessageRequestHeader`, `ChangeInvisibleTimeRequestHeader`).
 final class PopCodec {
     private static final int ALL_QUEUES = -1;
     /// `initMode`: a new group begins at the end (RocketMQ: `ConsumeInitMode.MAX`).

@@ -15,7 +15,7 @@ final class PropertiesBody {
         if (body.byteSize() > MAX_BYTES)
             throw new InvalidRequestException(
                     ResponseCode.INVALID_PARAMETER,
-                    "properties of " + body.byteSize() + " bytes; at most " + MAX_BYTES + " are read");
+                    "the properties have " + body.byteSize() + " bytes; at most " + MAX_BYTES + " are accepted");
         return new String(body.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
     }
 }

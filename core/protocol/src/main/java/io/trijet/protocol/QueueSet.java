@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /// The queues of a topic that producers write to, in the order of its route. Pure.
 ///
-/// As text: `broker-a=8,broker-b=8`. A broker name contains neither a comma nor an equals sign.
+/// Text form: `broker-a=8,broker-b=8`. A broker name contains neither a comma nor an equals sign.
 public record QueueSet(List<Range> ranges) {
     /// A field of ours in the response with a route: the set that the topic's message groups were first spread over.
     /// It is present if a change of the topic's queues moves only the groups that must move.

@@ -17,8 +17,8 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.zip.CRC32;
 
-/// Requests with which RocketMQ's brokers register with a name server, and keep registered
-/// (RocketMQ: `RegisterBrokerRequestHeader`, `RegisterBrokerBody`).
+/// Requests with which RocketMQ's brokers register with a name server and renew their registration (RocketMQ:
+/// `RegisterBrokerRequestHeader`, `RegisterBrokerBody`).
 public sealed interface RegistrationRequest extends Request {
     List<Command> COMMANDS = List.of(
             command(to("REGISTER_BROKER", 103, NODE, ANY_REPLICA), RegistrationRequest::register, cluster(UPDATE)),
@@ -51,10 +51,10 @@ public sealed interface RegistrationRequest extends Request {
         if (fields.flag("compressed", false))
             throw new InvalidRequestException(
                     ResponseCode.INVALID_PARAMETER,
-                    "compressed registrations are not read here: set compressedRegister = false on the broker");
+                    "compressed registrations are not supported: set compressedRegister = false on the broker");
         long expected = fields.number("bodyCrc32", 0);
         if (expected != 0 && expected != checksum(body))
-            throw new InvalidRequestException(ResponseCode.INVALID_PARAMETER, "the body's checksum is wrong");
+            throw new InvalidRequestException(ResponseCode.INVALID_PARAMETER, "the body's checksum does not match");
         return new RegisterBroker(
                 replica(fields),
                 fields.text("haServerAddr", ""),

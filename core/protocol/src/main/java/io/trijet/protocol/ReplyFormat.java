@@ -3,8 +3,8 @@ package io.trijet.protocol;
 
 import io.trijet.protocol.name.Language;
 
-/// How the sender of a request reads the answer: by its program and version, by the encoding that it used itself, and
-/// by the number that the answer has to carry.
+/// The response format that the sender of a request expects: its client language and version, the header encoding that
+/// it used, and the request id (opaque) that the response must carry.
 public record ReplyFormat(HeaderEncoding encoding, Language language, int version, int opaque, boolean isOneWay) {
     /// Java clients since 4.1.0 read binary answers to JSON requests.
     private static final int FIRST_BINARY_VERSION = 232;

@@ -31,14 +31,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/// A decoded request of a client or tool: one record for each command, with typed and checked fields. Here are those
-/// that carry messages or name single ones; the others stand in `ConsumerRequest`, `CatalogRequest`,
+/// A decoded request from a client or tool: one record per command, with typed and validated fields. This interface has
+/// the requests that carry messages or refer to individual ones; the others are in `ConsumerRequest`, `CatalogRequest`,
 /// `RegistrationRequest`, `AdminRequest`, `UserRequest` and `SettingsRequest`.
 ///
 /// A request is declared in one place: a row in the `COMMANDS` of its interface, and its record beside them.
 ///
-/// `Command.read` creates the records. A `MemorySegment` is a view of the received frame and valid as long as that
-/// is; everything else may be kept.
+/// `Command.read` creates the records. A `MemorySegment` is a view of the received frame and is valid only as long as
+/// the frame; everything else may be retained.
 public interface Request {
     List<Command> COMMANDS = List.of(
             command(to("SEND_MESSAGE", 10, BROKER, LEADER), SendCodec::decodeLong, Request::publish),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol;
 
-/// Codes of the requests that Trijet takes or sends, under their official names (RocketMQ: `RequestCode`).
+/// Codes of the requests that Trijet accepts or sends, under their official names (RocketMQ: `RequestCode`).
 public final class RequestCode {
     public static final int SEND_MESSAGE = 10;
     public static final int PULL_MESSAGE = 11;

@@ -3,8 +3,8 @@ package io.trijet.protocol;
 
 import io.trijet.protocol.name.Language;
 
-/// Makes the frame of a request that entered the node as a value, so that it can be forwarded: what `Command.read`
-/// reads. Members of earlier versions read it too. Pure.
+/// Encodes a request that entered the node as a value into a frame, so that it can be forwarded: the inverse of
+/// `Command.read`. Members running earlier versions can read the frame too. Pure.
 public final class RequestEncoder {
     private RequestEncoder() {}
 

@@ -10,10 +10,10 @@ import java.util.Locale;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Signs and checks requests as RocketMQ's `AclClientRPCHook` does, with the secret of one user.
+/// Signs and verifies requests as RocketMQ's `AclClientRPCHook` does, with the secret of one user.
 ///
 /// The signature is HMAC-SHA1 over the values of all other header fields, sorted by name, and the body. Immutable and
-/// for any thread: the key is prepared once, each use copies that.
+/// thread-safe: the keyed MAC is initialized once and cloned for each use.
 public final class RequestSignature {
     /// The header field with the user's name.
     public static final String ACCESS_KEY = "AccessKey";
@@ -31,7 +31,7 @@ public final class RequestSignature {
             prepared = Mac.getInstance(ALGORITHM);
             prepared.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+            throw new IllegalStateException("every Java platform must support " + ALGORITHM, e);
         }
     }
 
@@ -86,7 +86,7 @@ public final class RequestSignature {
         try {
             return (Mac) prepared.clone();
         } catch (CloneNotSupportedException e) {
-            throw new IllegalStateException("the JDK's " + ALGORITHM + " can be copied", e);
+            throw new IllegalStateException("the JDK's " + ALGORITHM + " must be cloneable", e);
         }
     }
 }

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The outcome of a request, as a value. A sender inside the node gets it as it is; for a remoting client or another
-/// member `ResultCodec` makes a response of it. Rejections, and results without a type of their own, are a `Response`.
+/// The outcome of a request, as a value. A sender inside the node receives it unchanged; for a remoting client or
+/// another member, `ResultCodec` encodes it as a response. Rejections, and results without a dedicated type, are a
+/// `Response`.
 public sealed interface Result
         permits Response,
                 Result.Sent,

@@ -116,7 +116,7 @@ public final class ResultCodec {
                 | MalformedJsonException
                 | MalformedMessageException
                 | IllegalArgumentException e) {
-            return new Result.Unknown("the leader's response cannot be read: " + e.getMessage());
+            return new Result.Unknown("cannot decode the leader's response: " + e.getMessage());
         }
     }
 

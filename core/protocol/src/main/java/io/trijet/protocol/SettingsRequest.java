@@ -20,7 +20,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
 
-/// Requests of tools about settings that change while the cluster runs. All but one are Trijet's own.
+/// Requests from admin tools for settings that can change while the cluster runs. All but one are Trijet extensions.
 public sealed interface SettingsRequest extends Request {
     List<Command> COMMANDS = List.of(
             command(
@@ -70,7 +70,8 @@ public sealed interface SettingsRequest extends Request {
     /// Answered with a `ScopedSettings`. Without a scope: all.
     record DescribeSettings(Optional<SettingScope> scope) implements SettingsRequest {}
 
-    /// Changes nothing (Kafka: `validateOnly`). Answered with these settings as the cluster would keep them, if they
-    /// can be set together, and refused otherwise. The version does not count.
+    /// Validates settings without changing them (Kafka: `validateOnly`). The response has these settings as the
+    /// cluster would store them if they can be set together; otherwise the request is rejected. The version is
+    /// ignored.
     record CheckSettings(ScopedSettings wanted) implements SettingsRequest {}
 }

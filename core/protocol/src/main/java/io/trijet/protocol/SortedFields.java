@@ -4,16 +4,16 @@ package io.trijet.protocol;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Iterates over the fields of one header in the order of their names. Of several with one name, the last counts.
+/// Iterates over the fields of one header, sorted by name. If a name is repeated, the last field wins.
 ///
-/// Clients send few fields, and in nearly this order: inserting each behind the others is faster than sorting.
+/// Clients send few fields, and in nearly sorted order, so insertion sort is faster than a general sort.
 final class SortedFields {
     private static final int NAME_LENGTH_BYTES = 2;
 
     private final FieldCursor cursor;
     /// Where each field begins.
     private int[] starts = new int[24];
-    /// The first bytes of their names, which tell most of them apart.
+    /// The first bytes of the field names, which distinguish most of them.
     private long[] prefixes = new long[24];
     private int count;
     private int next;

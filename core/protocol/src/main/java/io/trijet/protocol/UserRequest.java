@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Requests about users and what they may do.
+/// Requests that manage users and their permissions.
 public sealed interface UserRequest extends Request {
     List<Command> COMMANDS = List.of(
             command(
@@ -109,7 +109,7 @@ public sealed interface UserRequest extends Request {
         var pattern = ResourcePattern.of(resource);
         if (pattern.isEmpty() && !resource.isEmpty())
             throw new InvalidRequestException(
-                    ResponseCode.INVALID_PARAMETER, "there is no resource that is written '" + resource + "'");
+                    ResponseCode.INVALID_PARAMETER, "invalid resource '" + resource + "'");
         return new DeleteAcl(subject(fields), pattern, AclInfo.isDefault(fields.text("policyType", "")));
     }
 

@@ -13,6 +13,7 @@ public interface CheckpointSource {
     /// the log still starts at 0.
     Optional<Checkpoint> latest() throws IOException;
 
-    /// How many messages the payload of one `MESSAGES` record holds: for telling how many a cut costs.
+    /// The number of messages in the payload of one `MESSAGES` record, to report how many messages a truncation
+    /// discards.
     int messagesIn(MemorySegment payload);
 }

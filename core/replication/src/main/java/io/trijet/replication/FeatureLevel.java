@@ -9,12 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /// The cluster's feature level, as one node knows it: the version of the member protocol that every member must
-/// speak, and with it which kinds of records and messages the cluster may use.
+/// support, and thus the kinds of records and messages that the cluster may use.
 ///
-/// It only rises: when a cluster is formed, to the newest that its members know; later, when an operator ends an
-/// upgrade. Until then members of the version before can take part, and the cluster can go back to it. The log of
-/// the first shard holds the level (`LevelRaised`); the file `LEVEL` in the data directory remembers it for the time
-/// before that log is read. Any thread may ask; `raise` belongs to the first shard's lane.
+/// It only increases: when a cluster is bootstrapped, to the newest level that its members support; later, when an
+/// operator finishes an upgrade. Until then members running the previous version can participate, and the cluster can
+/// be rolled back to it. The first shard's log stores the level (`LevelRaised`); the file `LEVEL` in the data directory
+/// caches it for the time before that log is read. Any thread may read it; `raise` must be called on the first shard's
+/// lane.
 public final class FeatureLevel {
     /// That of version 0.1.0, which knows neither file nor record.
     public static final int FIRST = 1;
@@ -65,17 +66,15 @@ public final class FeatureLevel {
         this.current = current;
     }
 
-    /// As the data directory remembers it. Refuses one that only a later version knows.
+    /// Reads the level stored in the data directory. Rejects a level that only a later version supports.
     public static FeatureLevel open(Disk root) throws IOException {
         if (!root.exists(FILE)) return new FeatureLevel(root, FIRST);
         var text = new String(root.read(FILE).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8).strip();
         if (!text.matches("[1-9][0-9]{0,8}"))
-            throw new IOException("the data directory's file " + FILE + " has '" + text
-                    + "' and no number: delete this one" + " file, nothing else; the log has the number, too");
+            throw new IOException("the file " + FILE + " in the data directory contains '" + text + "' instead of a number: delete only this file; the number is also stored in the log");
         int level = Integer.parseInt(text);
         if (level > NEWEST)
-            throw new IOException("the cluster has feature level " + level + ", this version knows " + NEWEST
-                    + ": start the version that the other nodes run");
+            throw new IOException("the cluster has feature level " + level + ", but this version supports only up to " + NEWEST + ": start the version that the other nodes run");
         return new FeatureLevel(root, level);
     }
 
@@ -103,7 +102,6 @@ public final class FeatureLevel {
     /// Why something is not taken yet that only members of this level know; empty if it is.
     public Optional<String> refusal(int needed, String what) {
         if (current >= needed) return Optional.empty();
-        return Optional.of(what + " need feature level " + needed + ", and this cluster has " + current
-                + ": run 'trijet upgrade --finish' once every node has the new version");
+        return Optional.of(what + " need feature level " + needed + ", but this cluster is at level " + current + ": run 'trijet upgrade --finish' once every node runs the new version");
     }
 }

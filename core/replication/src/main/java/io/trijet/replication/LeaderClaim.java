@@ -4,6 +4,6 @@ package io.trijet.replication;
 import io.trijet.environment.NodeId;
 import java.util.Optional;
 
-/// One member's statement about who leads a shard: itself, or the leader that it hears.
-/// `term` is the last that the member knows, `leader` is empty if it hears none.
+/// One member's report of a shard's leader: itself, or the leader from which it receives messages. `term` is the latest
+/// that the member knows; `leader` is empty if it is in contact with no leader.
 public record LeaderClaim(long term, Optional<NodeId> leader) {}

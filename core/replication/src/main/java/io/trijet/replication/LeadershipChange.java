@@ -4,11 +4,12 @@ package io.trijet.replication;
 import io.trijet.environment.NodeId;
 import java.util.Optional;
 
-/// One step of a change of leader, as this member saw it, for people and reports that compare several members.
+/// One step of a leadership change as this member observed it, for operators and for reports that compare several
+/// members.
 ///
-/// `whom` is who led as far as this member knew: itself in `LEADS` and `SAFE`, empty in `LEADERLESS`. In
-/// `VOTED` it is who got its vote. `why` is why this member gave a lead away, a phrase for people, and empty in
-/// all other kinds.
+/// `whom` is the leader as far as this member knew: itself in `LEADS` and `SAFE`, empty in `LEADERLESS`. In `VOTED` it
+/// is the candidate that got its vote. `why` is the human-readable reason why this member gave up leadership, and is
+/// empty in all other kinds.
 public record LeadershipChange(long wallMillis, Kind kind, long term, Optional<NodeId> whom, String why) {
     /// Kind of change.
     public enum Kind {
@@ -18,7 +19,7 @@ public record LeadershipChange(long wallMillis, Kind kind, long term, Optional<N
         VOTED,
         /// Another member leads.
         FOLLOWS,
-        /// This member handed the leadership over to the one that leads now.
+        /// This member transferred leadership to the current leader.
         HANDED_OVER,
         /// This member leads.
         LEADS,

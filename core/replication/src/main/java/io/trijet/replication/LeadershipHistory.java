@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/// The last changes of leadership that this member saw. Owned by the shard's lane.
+/// The most recent leadership changes that this member observed. Owned by the shard's lane.
 public final class LeadershipHistory {
     /// Number of changes that are kept.
     static final int KEPT = 48;

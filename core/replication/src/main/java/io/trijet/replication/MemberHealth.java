@@ -3,7 +3,7 @@ package io.trijet.replication;
 
 /// Failure detector's view of one member.
 public record MemberHealth(State state, String reason, long lastHeardNanos) {
-    /// Heard lately; silent for a moment; silent for so long, or certainly dead.
+    /// In order: recently heard from; briefly silent; silent beyond the timeout, or known to be dead.
     public enum State {
         ALIVE,
         SUSPECT,

@@ -13,12 +13,12 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The members of a shard. Equal on every member but for `self` and `directoryId`.
+/// The members of a shard. Identical on every member except for `self` and `directoryId`.
 ///
-/// Each has a number, which nobody else is ever given. In `raft` members come and go (`become`): the object
-/// belongs to the lane of whom it was made for. `initialMembers` holds the directory id that each member's data
-/// directory was given when the cluster was formed; a directory with another one (a wiped disk) may have
-/// forgotten a promise and must first learn the others' terms.
+/// Each member has a number, which is never reused. In `raft` mode members are added and removed (`become`), so the
+/// object is confined to its owner's lane. `initialMembers` holds the directory id that each member's data directory
+/// was given when the cluster was bootstrapped; a directory with a different id (a wiped disk) may have forgotten a
+/// promise and must first learn the other members' terms.
 public final class Membership {
     /// Node numbers share a term with its round: `round * 1024 + number`.
     public static final int MAX_MEMBERS = TermNumbers.MEMBERS;
@@ -103,9 +103,9 @@ public final class Membership {
 
     private void check() {
         if (numbered.size() > MAX_MEMBERS)
-            throw new IllegalArgumentException("at most " + MAX_MEMBERS + " members, were " + numbered.size());
+            throw new IllegalArgumentException("at most " + MAX_MEMBERS + " members are allowed, got " + numbered.size());
         if (new TreeSet<>(members).size() != members.size())
-            throw new IllegalArgumentException("a member is named twice: " + members);
+            throw new IllegalArgumentException("a member is listed twice: " + members);
         if (!members.contains(self)) throw new IllegalArgumentException(self + " is not one of the members " + members);
         if (!members.contains(configuredLeader))
             throw new IllegalArgumentException("leader " + configuredLeader + " is not one of the members " + members);
@@ -117,8 +117,8 @@ public final class Membership {
         return new Membership(clusterId, self, directoryId, numbered, initialMembers, leader);
     }
 
-    /// The same members, for a shard that the cluster got later: who founded it is told to its replication.
-    /// `directoryId` is what this member's directory is called by now.
+    /// The same members, for a shard that was added to the cluster later: its founders are passed to its
+    /// replication separately. `directoryId` is the current id of this member's directory.
     public Membership ofLater(String directoryId, NodeId leader) {
         return new Membership(clusterId, self, directoryId, numbered, Collections.emptySortedMap(), leader);
     }

@@ -8,6 +8,6 @@ public sealed interface PromoteOutcome {
     /// silent).
     record Promoted(long term, long lostBytes, long lostMessages) implements PromoteOutcome {}
 
-    /// Nothing changed. `why` tells the obstacle and what to do.
+    /// Nothing changed. `why` describes the obstacle and what to do.
     record Refused(String why) implements PromoteOutcome {}
 }

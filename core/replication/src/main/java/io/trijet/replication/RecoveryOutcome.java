@@ -5,10 +5,10 @@ import io.trijet.environment.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/// What a forced recovery of a shard would do, or did. `why` says it for people.
+/// What a forced recovery of a shard would do, or did. `why` is a human-readable explanation.
 ///
-/// `founder` has the most complete log of the `replicas` that answer; only it can carry the recovery out. `generation`
-/// is the one that the asked member is in now.
+/// `founder` has the most complete log among the `replicas` that respond; only it can perform the recovery.
+/// `generation` is the current generation of the queried member.
 public record RecoveryOutcome(
         Verdict verdict,
         String why,
@@ -35,6 +35,6 @@ public record RecoveryOutcome(
         DONE
     }
 
-    /// Of one that does not answer, `term` and `end` are the last that it told to be safe, or 0.
+    /// For a replica that does not respond, `term` and `end` are the last that it reported as safe, or 0.
     public record Replica(NodeId node, boolean answers, boolean votes, boolean isWhole, long term, long end) {}
 }

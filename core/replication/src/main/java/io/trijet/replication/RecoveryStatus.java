@@ -4,13 +4,14 @@ package io.trijet.replication;
 import io.trijet.consensus.Generation;
 import java.util.OptionalLong;
 
-/// What forced recoveries mean for a shard on this member now. Immutable.
+/// The current state of a shard on this member with respect to forced recoveries. Immutable.
 ///
 /// - `isSuperseded`: this log may have records that the generation lacks, so nothing is served from it.
-/// - `isRestored`: all that are to vote have done so since the recovery.
-/// - `waivesZones`: the voters are all in one zone since the recovery, so acknowledgements need no second one.
-/// - `checkedFrom`: present while consumers may come who know other messages from this position on.
-/// - `conflict`: why this member takes no part, with what to do; empty if it does.
+/// - `isRestored`: all intended voters have become voters again since the recovery.
+/// - `waivesZones`: all voters have been in one zone since the recovery, so acknowledgements do not require a second
+///   zone.
+/// - `checkedFrom`: present while consumers may connect that have read different messages from this position on.
+/// - `conflict`: why this member does not participate, and what to do; empty if it participates.
 public record RecoveryStatus(
         Generation generation,
         boolean isSuperseded,

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication;
 
-/// What an operator wants of a forced recovery.
+/// The options of a forced recovery, as requested by an operator.
 ///
-/// - `isDryRun`: only to see what it would do.
-/// - `acceptsDataLoss`: to have it done even if that may lose acknowledged messages.
-/// - `keepsThisSide`: where two recoveries have met, the log of the asked member's side is to go on.
+/// - `isDryRun`: only report what the recovery would do.
+/// - `acceptsDataLoss`: proceed even if acknowledged messages may be lost.
+/// - `keepsThisSide`: if two recoveries conflict, keep the log of the queried member's side.
 public record RecoveryWish(boolean isDryRun, boolean acceptsDataLoss, boolean keepsThisSide) {
     public static final RecoveryWish PLAN = new RecoveryWish(true, false, false);
     public static final RecoveryWish WITHOUT_LOSS = new RecoveryWish(false, false, false);

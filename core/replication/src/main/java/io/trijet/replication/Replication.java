@@ -11,12 +11,12 @@ import java.util.function.Consumer;
 /// Replication of one shard's log: decides how far the log is safe and who may write. Standalone, async, sync
 /// and Raft differ only in that.
 ///
-/// Owned by the log's lane. Everything is told to the one listener, on the lane.
+/// Owned by the log's lane. All events are reported to a single listener, on the lane.
 public interface Replication extends AutoCloseable {
     /// Starts: opens a term or looks for the leader. The listener may be called before this returns.
     void start(Listener listener);
 
-    /// The local log grew. By the leader only. Writing, forcing and shipping happen together at the end of the
+    /// The local log grew. Called on the leader only. Writing, fsync and shipping are batched at the end of the
     /// lane's pass, so calling it once per append costs nothing.
     void onAppended();
 
@@ -32,7 +32,7 @@ public interface Replication extends AutoCloseable {
 
     Leadership leadership();
 
-    /// What a producer may be told now.
+    /// The acknowledgement that a producer can be given now.
     Acknowledgement acknowledgement();
 
     /// Makes this member the leader (`async`, `sync`): it opens a higher term once the other members have promised
@@ -42,15 +42,15 @@ public interface Replication extends AutoCloseable {
     /// Lets this member go on alone in a new generation (`raft`), if no majority answers and no member that does has a
     /// more complete log. The outcome comes once, within about a second.
     default void recover(RecoveryWish wish, Consumer<RecoveryOutcome> outcome) {
-        outcome.accept(RecoveryOutcome.refused("only mode raft needs a majority: see 'trijet promote --help'", 0));
+        outcome.accept(RecoveryOutcome.refused("forced recovery applies only to mode raft: see 'trijet promote --help'", 0));
     }
 
     default RecoveryStatus recovery() {
         return RecoveryStatus.NEVER;
     }
 
-    /// Hands the lead to another member (`raft`), as Raft's leadership transfer does: it ends within a bounded
-    /// wait, and while it runs nothing is appended (`Listener.fenced`). The outcome comes once.
+    /// Transfers leadership to another member (`raft`), as in Raft: the transfer ends within a bounded time, and
+    /// nothing is appended while it runs (`Listener.fenced`). The outcome is reported once.
     void transfer(NodeId to, Consumer<TransferOutcome> outcome);
 
     /// Runs `then` once it is certain that at the moment of this call no other member led, so that what is
@@ -62,13 +62,13 @@ public interface Replication extends AutoCloseable {
     /// its end. `preferred` is to lead if it can. A member that came learns; who votes is another matter.
     void become(List<Optional<NodeId>> numbered, NodeId preferred);
 
-    /// These data directories may vote from the start in a shard that the cluster got later (`raft`), by the
-    /// numbers of their members. Often the same. Changes nothing where this directory is none of them, or has heard
-    /// who votes.
+    /// Sets the data directories that are the initial voters of a shard added to the cluster later (`raft`), keyed
+    /// by member number. May be called repeatedly with the same value. Has no effect if this directory is not one
+    /// of them, or already knows the voters.
     void found(SortedMap<Integer, String> founders);
 
-    /// What keeps the cluster from this feature level: the other members that do not know it, or that are not
-    /// heard and may be of any version. Empty if nothing does.
+    /// What prevents the cluster from moving to this feature level: the other members that do not support it, or
+    /// that are unreachable and may run any version. Empty if nothing does.
     List<String> lacking(int level);
 
     /// Whether the member, when it was last connected, ran a version that knows this feature level.
@@ -83,9 +83,9 @@ public interface Replication extends AutoCloseable {
     /// leader's records say.
     long lowestNeeded();
 
-    /// Prepares for the end of the process: nothing becomes safe any more, what was appended is forced, and
-    /// replicas that keep up get it all. Call it once nothing new is appended. The others learn that this node
-    /// leaves from `FailureDetector.leave`.
+    /// Prepares for shutdown: the safe end stops advancing, appended records are fsynced, and replicas that keep up
+    /// receive all of them. Call it once nothing new is appended. The other members learn from
+    /// `FailureDetector.leave` that this node is leaving.
     void drain(Runnable whenDrained);
 
     /// Current status for people and tests. Immutable.
@@ -108,12 +108,12 @@ public interface Replication extends AutoCloseable {
         /// is void.
         void truncated(long position);
 
-        /// The log begins at `position` now: what lay below is gone. False if what was derived of it does not
-        /// reach that far; it will be told to be `emptied` then.
+        /// The log now begins at `position`: everything below it is deleted. False if the derived state does
+        /// not reach that far; the listener then receives `emptied`.
         boolean begun(long position);
 
-        /// The log goes on at `position`, or begins anew there, and no state is here any more: everything
-        /// derived is void, and nothing can be served until `restored`, or `truncated`, tells the state.
+        /// The log continues at `position`, or restarts there, and no state is left: all derived state is
+        /// invalid, and nothing can be served until `restored` or `truncated` provides the state.
         void emptied(long position);
 
         /// The log has come to `position`, and this leader's checkpoint is the state there. The log may begin
@@ -124,11 +124,12 @@ public interface Replication extends AutoCloseable {
         /// This member belongs to a newer generation now, whose log may go on differently.
         default void recovered() {}
 
-        /// This member leads and is about to hand over: what is appended during this call goes to the next leader.
+        /// This member is the leader and is about to transfer leadership: records appended during this call
+        /// reach the next leader.
         default void handsOver() {}
 
-        /// From now on nothing may be appended although this member leads: it hands over. Or it goes on again
-        /// (false).
+        /// True: nothing may be appended from now on although this member is the leader, because it is
+        /// transferring leadership. False: appends may resume.
         default void fenced(boolean isFenced) {}
 
         /// This member stopped acknowledging because its own disk or lane does not keep up, or goes on again

@@ -5,9 +5,9 @@ import io.trijet.consensus.ConsensusConfig;
 import io.trijet.consensus.PreferredLeader;
 import java.time.Duration;
 
-/// Limits and timeouts of the replication of one shard. Checked when built.
+/// Limits and timeouts for the replication of one shard. Validated on construction.
 ///
-/// `flush` must be equal on all members; the rest is each node's own.
+/// `flush` must be the same on all members; the other values may differ per node.
 public record ReplicationConfig(FlushMode flush, Pace pace, Shipping shipping, Limits limits, Elections elections) {
     public static ReplicationConfig defaults(FlushMode flush) {
         return new ReplicationConfig(
@@ -24,13 +24,14 @@ public record ReplicationConfig(FlushMode flush, Pace pace, Shipping shipping, L
     /// Intervals and timeouts of replication.
     ///
     /// - `heartbeat`: a leader's sign of life, carrying the safe end; also the heartbeat of every retry.
-    /// - `retransmit`: without progress for so long, what is in flight is sent again.
-    /// - `stall`: a replica without progress, or a local disk without a finished force, for so long is stuck.
+    /// - `retransmit`: data in flight is retransmitted after this long without progress.
+    /// - `stall`: a replica without progress, or a local disk without a completed fsync, for this long counts as
+    ///   stalled.
     /// - `promotion`: how long a promotion waits for the other members' answers, each of its two rounds.
     /// - `drain`: how long a leaving leader waits for its replicas to have everything.
-    /// - `gather`: with `flush=sync` and under load, a force begins so long after the one before began.
-    /// - `flushInterval`: with `flush=async`, how often the log is forced.
-    /// - `served`: how long an answer waits until every live member serves what it tells of.
+    /// - `gather`: with `flush=sync` and under load, the interval between the starts of consecutive fsyncs.
+    /// - `flushInterval`: with `flush=async`, how often the log is fsynced.
+    /// - `served`: how long a response waits for every live member to serve the data that it refers to.
     /// - `safeMark`: how often the safe end is remembered on disk, for the next start.
     public record Pace(
             Duration heartbeat,
@@ -118,10 +119,10 @@ public record ReplicationConfig(FlushMode flush, Pace pace, Shipping shipping, L
         public Limits {
             if (inSyncLagBytes < 0)
                 throw new IllegalArgumentException(
-                        "the lag of a replica in sync must not be negative, was " + inSyncLagBytes);
+                        "the allowed lag of an in-sync replica must not be negative, was " + inSyncLagBytes);
             if (retainedBytes < 0)
                 throw new IllegalArgumentException(
-                        "the log kept for a replica must not be negative, was " + retainedBytes);
+                        "the log size retained for a replica must not be negative, was " + retainedBytes);
             if (checkpointBytes < 1)
                 throw new IllegalArgumentException("checkpoint-bytes must be positive, was " + checkpointBytes);
         }

@@ -11,8 +11,8 @@ import java.util.function.Function;
 
 /// All policies of one user or role (RocketMQ: `Acl`).
 ///
-/// `defaults` decide only about what no entry of `custom` matches. In each the entry with the narrowest resource
-/// decides, and there is one entry for a resource. What none matches is denied.
+/// `defaults` apply only to resources that no entry of `custom` matches. Within each list the entry with the most
+/// specific resource decides, and there is one entry per resource. Access that no entry matches is denied.
 public record Acl(String user, List<PolicyEntry> custom, List<PolicyEntry> defaults) {
     private static final Comparator<PolicyEntry> NARROWEST =
             Comparator.comparing(PolicyEntry::resource).thenComparing(PolicyEntry::isAllowed);

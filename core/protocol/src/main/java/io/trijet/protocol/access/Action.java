@@ -3,7 +3,7 @@ package io.trijet.protocol.access;
 
 import java.util.Optional;
 
-/// Action of a user on a resource (RocketMQ: `Action`). In a policy `ALL` stands for each of them.
+/// An action of a user on a resource (RocketMQ: `Action`). In a policy, `ALL` matches every action.
 public enum Action {
     ALL("All"),
     PUB("Pub"),

@@ -4,7 +4,7 @@ package io.trijet.protocol.access;
 import io.trijet.protocol.message.IpLiteral;
 import java.util.Optional;
 
-/// IP addresses from which a policy holds: one address, or a range as `10.1.0.0/16`.
+/// The source IP addresses to which a policy applies: one address, or a range such as `10.1.0.0/16`.
 public final class AddressRange {
     private final String text;
     private final byte[] first;

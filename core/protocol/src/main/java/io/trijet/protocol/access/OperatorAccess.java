@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What a request over HTTP needs: `onCluster`, or else all of `instead`, if there is such a way. An empty list lets in
-/// everybody who is known.
+/// The permissions that an HTTP request requires: `onCluster`, or alternatively all of `instead`, if present. An empty
+/// list admits every authenticated user.
 public record OperatorAccess(Action onCluster, Optional<List<RequiredAccess.ToResource>> instead) {
     public static final OperatorAccess KNOWN = new OperatorAccess(Action.GET, Optional.of(List.of()));
 

@@ -4,7 +4,8 @@ package io.trijet.protocol.access;
 import java.util.List;
 import java.util.Set;
 
-/// Allows or denies actions on resources (RocketMQ: `PolicyEntry`). Without `sources` it holds from everywhere.
+/// Allows or denies actions on resources (RocketMQ: `PolicyEntry`). Without `sources` it applies to every source
+/// address.
 public record PolicyEntry(
         ResourcePattern resource, List<Action> actions, List<AddressRange> sources, boolean isAllowed) {
     public PolicyEntry {

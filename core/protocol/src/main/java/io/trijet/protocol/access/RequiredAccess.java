@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Permission that a request needs. Super users have them all.
+/// A permission that a request requires. Super users have all permissions.
 public sealed interface RequiredAccess {
     /// One of these actions on the resource.
     record ToResource(Resource resource, Set<Action> anyOf) implements RequiredAccess {

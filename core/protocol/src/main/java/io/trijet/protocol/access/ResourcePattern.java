@@ -4,9 +4,9 @@ package io.trijet.protocol.access;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The resources that a policy is about: `Topic:orders`, `Topic:orders*`, `Topic:*`, or `*` for all.
+/// The resources to which a policy applies: `Topic:orders`, `Topic:orders*`, `Topic:*`, or `*` for all.
 ///
-/// `type` is null for `*`. The more narrowly a pattern names a resource, the sooner its policy decides.
+/// `type` is null for `*`. A policy with a more specific pattern takes precedence.
 public record ResourcePattern(Resource.@Nullable Type type, Match match, String name)
         implements Comparable<ResourcePattern> {
     /// Kind of match between a pattern and a resource's name, the narrowest first.

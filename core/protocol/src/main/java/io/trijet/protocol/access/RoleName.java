@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.access;
 
-/// Names roles among users: whose policies are those of `Role:developers`, are the role's. No user's name has a
-/// colon.
+/// Maps roles into the namespace of users: the policies of the subject `Role:developers` are those of the role. User
+/// names cannot contain a colon.
 public final class RoleName {
     private static final String PREFIX = "Role:";
 

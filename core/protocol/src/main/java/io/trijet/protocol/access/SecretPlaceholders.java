@@ -3,14 +3,14 @@ package io.trijet.protocol.access;
 
 import java.util.regex.Pattern;
 
-/// Recognises variables and template expressions that stand where a secret was meant to be. Pure.
+/// Detects variables and template expressions that were left in place of a secret. Pure.
 ///
-/// Such a text is usually in a repository for everyone to read, so it must not become a password. Error messages never
-/// quote the text: it may be a real secret after all.
+/// Such text is usually in a repository that anyone can read, so it must not become a password. Error messages never
+/// quote the text, because it may be a real secret after all.
 public final class SecretPlaceholders {
     /// Ends the error message about a file.
     public static final String NOT_A_SECRET =
-            "holds a placeholder (a variable or template expression) instead of a secret: write the secret itself";
+            "contains a placeholder (a variable or template expression) instead of a secret: replace" + " it with the secret itself";
 
     /// Shells and Compose; Jinja, Go templates and GitHub Actions; ERB and Ruby; SOPS and Ansible Vault.
     private static final String EXPRESSION = "\\$\\{[A-Za-z_].*|\\$\\([A-Za-z_<].*\\)|\\$?\\{\\{.*}}|\\{%.*%}|<%.*%>"

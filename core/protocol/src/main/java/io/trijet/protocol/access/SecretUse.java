@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.access;
 
-/// When a user whose secret is rotated last signed with the new secret and with the former one; 0: not since then.
+/// The times at which a user whose secret is being rotated last signed with the new secret and with the previous one; 0
+/// means not since the rotation began.
 public record SecretUse(String user, long newMillis, long formerMillis) {
     /// The later time of both for each secret.
     public SecretUse and(SecretUse other) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.access;
 
-/// Content of the file `super-user` in a node's data directory: the way back for those who lost the super
-/// user's secret and may write there. `trijet user recover` writes it, the node takes it, answers in it,
-/// and deletes it when the cluster has this super user.
+/// The content of the file `super-user` in a node's data directory: the recovery path for an operator who has lost the
+/// super user's secret and has write access to that directory. `trijet user recover` writes the file; the node reads
+/// it, writes its response into it, and deletes it once the cluster has this super user.
 ///
 /// ```
 /// accessKey: admin        taken        refused: REASON

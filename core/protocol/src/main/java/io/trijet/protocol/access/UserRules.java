@@ -3,7 +3,8 @@ package io.trijet.protocol.access;
 
 import java.util.Optional;
 
-/// Rules for users and roles that hold in every cluster. Nodes enforce them, and `trijet apply` checks files by them.
+/// Validation rules for users and roles that apply in every cluster. Nodes enforce them, and `trijet apply` checks
+/// files against them.
 public final class UserRules {
     /// Longest list of policy entries of one user or role.
     public static final int MAX_POLICY_ENTRIES = 1000;
@@ -26,13 +27,12 @@ public final class UserRules {
                 && name.chars().allMatch(c -> c > ' ' && c < 127 && c != ':' && c != ',');
         return isName
                 ? Optional.empty()
-                : Optional.of("the name of a user or role has 1 to " + MAX_NAME_CHARS
-                        + " printable ASCII characters without blank, comma and colon");
+                : Optional.of("a user or role name must consist of 1 to " + MAX_NAME_CHARS + " printable ASCII characters other than space, comma and colon");
     }
 
     public static Optional<String> secretFault(String secret) {
         return secret.length() > MAX_SECRET_CHARS
-                ? Optional.of("a password has at most " + MAX_SECRET_CHARS + " characters")
+                ? Optional.of("a password must have at most " + MAX_SECRET_CHARS + " characters")
                 : Optional.empty();
     }
 }

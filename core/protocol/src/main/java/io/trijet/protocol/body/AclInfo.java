@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// The policies of one user as tools write and read them (RocketMQ: `AclInfo`), with those that the user has by its
-/// roles: tools of RocketMQ do not see the difference.
+/// The policies of one user as tools write and read them (RocketMQ: `AclInfo`), including those inherited from the
+/// user's roles: RocketMQ's tools cannot distinguish the two.
 public record AclInfo(Acl acl, List<Acl> ofRoles) implements JsonBody {
     private static final String ROLE = "role";
     private static final String USER = "User:";
@@ -85,9 +85,7 @@ public record AclInfo(Acl acl, List<Acl> ofRoles) implements JsonBody {
     public static PolicyEntry entry(String resource, List<String> actions, List<String> sources, String decision) {
         var pattern = ResourcePattern.of(resource)
                 .orElseThrow(
-                        () -> new MalformedJsonException("a resource is written Topic:name, Group:name, Cluster:name"
-                                + ", with * at the end for all that begin so, or * for everything; was '" + resource
-                                + "'"));
+                        () -> new MalformedJsonException("a resource must be Topic:name, Group:name or Cluster:name, with a trailing * to match a" + " prefix, or * for everything; was '" + resource + "'"));
         if (actions.isEmpty()) throw new MalformedJsonException("the policy for " + resource + " has no actions");
         boolean isAllowed = decision.equalsIgnoreCase("Allow");
         if (!isAllowed && !decision.equalsIgnoreCase("Deny"))
@@ -102,13 +100,13 @@ public record AclInfo(Acl acl, List<Acl> ofRoles) implements JsonBody {
     private static Action action(String text) {
         return Action.of(text)
                 .orElseThrow(() -> new MalformedJsonException(
-                        "an action is All, Pub, Sub, Create, Update, Delete, Get or List; was '" + text + "'"));
+                        "an action must be All, Pub, Sub, Create, Update, Delete, Get or List; was '" + text + "'"));
     }
 
     private static AddressRange source(String text) {
         return AddressRange.of(text)
                 .orElseThrow(() -> new MalformedJsonException(
-                        "a source is an IP address or a range as 10.1.0.0/16, was '" + text + "'"));
+                        "a source must be an IP address or a range such as 10.1.0.0/16, was '" + text + "'"));
     }
 
     @Override
@@ -127,7 +125,7 @@ public record AclInfo(Acl acl, List<Acl> ofRoles) implements JsonBody {
         for (var role : ofRoles)
             for (var entry : part.apply(role))
                 entries.add(write(entry).put(ROLE, RoleName.of(role.user())).build());
-        // Who copies them, as `copyAcl` does, keeps the last one for a resource.
+        // A tool that copies the entries, as `copyAcl` does, keeps the last one for each resource.
         for (var entry : part.apply(acl)) entries.add(write(entry).build());
         if (!entries.isEmpty())
             policies.add(JsonObject.builder()

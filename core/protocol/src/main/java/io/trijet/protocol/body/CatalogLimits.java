@@ -8,9 +8,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a node lets operators create now, as keys of ours among the broker's configuration (`GET_BROKER_CONFIG`).
+/// The current limits on what operators can create through a node, exposed as Trijet-specific keys in the broker's
+/// configuration (`GET_BROKER_CONFIG`).
 ///
-/// `counts` are by the node's configuration keys. `unavailable` are the features that wait for the end of an upgrade.
+/// `counts` is keyed by the node's configuration keys. `unavailable` lists the features that are disabled until an
+/// upgrade is finished.
 public record CatalogLimits(String node, Map<String, Integer> counts, boolean authenticates, Set<Gated> unavailable) {
     public static final String MAX_TOPICS = "max-topics";
     public static final String MAX_QUEUES = "max-queues-per-topic";

@@ -4,7 +4,7 @@ package io.trijet.protocol.body;
 import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 
-/// A client's question whether its subscription is valid (RocketMQ: `CheckClientRequestBody`).
+/// A client's request to validate its subscription (RocketMQ: `CheckClientRequestBody`).
 public record ClientConfigCheck(String clientId, String group, Subscription subscription) implements JsonBody {
     public static ClientConfigCheck fromJson(JsonValue value) {
         var object = JsonObject.asObject("a client check", value);

@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// All clusters with their broker names (RocketMQ: `ClusterInfo`). `foreign` are the names that only registered with
-/// one of our nodes: tools that ask for our cluster leave them out, others do not know this member.
+/// All clusters with their broker names (RocketMQ: `ClusterInfo`). `foreign` lists the broker names that only
+/// registered with a Trijet node: tools that query the Trijet cluster omit them, and other tools do not know this JSON
+/// member.
 public record ClusterInfo(List<BrokerAddresses> brokers, Set<String> foreign) implements JsonBody {
     private static final String FOREIGN = "trijetForeignBrokers";
 

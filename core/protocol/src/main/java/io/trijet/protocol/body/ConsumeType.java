@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.body;
 
-/// Way in which a consumer group gets its messages (RocketMQ: `ConsumeType`).
+/// How a consumer group receives its messages (RocketMQ: `ConsumeType`).
 public enum ConsumeType {
     CONSUME_ACTIVELY,
     CONSUME_PASSIVELY,

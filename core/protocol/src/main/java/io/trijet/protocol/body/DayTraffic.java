@@ -5,8 +5,8 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import java.util.List;
 
-/// What had the most traffic of a broker name over the last day, as one member counted it: topics by what was sent to
-/// them, senders, and consumer groups by what they got.
+/// The top sources of traffic on a broker name over the last day, as counted by one member: topics by volume sent to
+/// them, senders, and consumer groups by volume received.
 public record DayTraffic(List<Row> topics, List<Row> senders, List<Row> consumers) implements JsonBody {
     private static final String TOPICS = "topics";
     private static final String SENDERS = "senders";

@@ -5,11 +5,12 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import java.util.List;
 
-/// What one replica of a broker name knows of a consumer group besides its offsets. The rates are messages per second
-/// of the last minute: sent to the group's topics, and delivered to it.
+/// What one replica of a broker name knows about a consumer group besides its offsets. The rates are messages per
+/// second over the last minute: sent to the group's topics, and delivered to the group.
 public record GroupActivity(double sentPerSecond, double deliveredPerSecond, List<Queue> queues) implements JsonBody {
-    /// `reader` is the address that pulled last, so long ago; `lockOwner` the client that consumes it in order. Each
-    /// may be empty. `standsMillis` is how long the group's offset has not moved although messages wait.
+    /// `reader` is the address that pulled last, `readMillisAgo` ago; `lockOwner` is the client that consumes the
+    /// queue in order. Either may be empty. `standsMillis` is how long the group's offset has been stalled although
+    /// messages are waiting.
     public record Queue(
             String topic, int queueId, String reader, long readMillisAgo, String lockOwner, long standsMillis) {
         private static Queue fromJson(JsonValue value) {

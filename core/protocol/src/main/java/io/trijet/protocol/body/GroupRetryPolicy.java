@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// A consumer group's own delays before a failed message comes again (RocketMQ: `GroupRetryPolicy`).
+/// A consumer group's custom delays before a failed message is redelivered (RocketMQ: `GroupRetryPolicy`).
 public sealed interface GroupRetryPolicy extends JsonBody {
     /// A popped message stays invisible for 12 hours at most.
     long MAX_MILLIS = Duration.ofHours(12).toMillis();
 
     int MAX_DELAYS = 100;
 
-    /// The delay before each retry, in order. The last one counts for all further retries.
+    /// The delay before each retry, in order. The last one applies to all further retries.
     List<Long> delaysMillis();
 
     @Override
@@ -30,7 +30,7 @@ public sealed interface GroupRetryPolicy extends JsonBody {
                     || delaysMillis.size() > MAX_DELAYS
                     || delaysMillis.stream().anyMatch(delay -> delay < 0 || delay > MAX_MILLIS))
                 throw new MalformedJsonException(
-                        "a retry policy has 1 to " + MAX_DELAYS + " delays of 0 to " + MAX_MILLIS + " ms");
+                        "a retry policy must have 1 to " + MAX_DELAYS + " delays of 0 to " + MAX_MILLIS + " ms");
         }
 
         @Override
@@ -85,7 +85,7 @@ public sealed interface GroupRetryPolicy extends JsonBody {
             return policy.object("customizedRetryPolicy")
                     .map(own -> new Customized(own.list("next", delay -> JsonObject.asLong("next", delay))));
         if (!type.equals("EXPONENTIAL"))
-            throw new MalformedJsonException("a retry policy is CUSTOMIZED or EXPONENTIAL, was " + type);
+            throw new MalformedJsonException("a retry policy must be CUSTOMIZED or EXPONENTIAL, was " + type);
         var values = policy.object("exponentialRetryPolicy")
                 .orElseGet(() -> JsonObject.builder().build());
         return Optional.of(new Exponential(

@@ -5,7 +5,8 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import java.util.List;
 
-/// What one node has seen happen, and whom it throttles now. Its events are numbered from 1 since `startedMillis`.
+/// The events that one node has observed, and the entities that it currently throttles. Events are numbered from 1,
+/// starting at `startedMillis`.
 public record NodeActivity(long startedMillis, List<Event> events, List<Throttled> throttled) implements JsonBody {
     /// `who` is empty unless somebody did it.
     public record Event(long number, long atMillis, String kind, String text, String who) {

@@ -5,8 +5,8 @@ import io.trijet.protocol.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
-/// Index entries of one queue (RocketMQ: `QueryConsumeQueueResponseBody`). If the request named a group, also
-/// its subscription to the topic, or why that is unknown.
+/// Index entries of one queue (RocketMQ: `QueryConsumeQueueResponseBody`). If the request named a group, also includes
+/// its subscription to the topic, or the reason why that is unknown.
 public record QueueContents(
         long minOffset,
         long maxOffset,

@@ -7,7 +7,8 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The replicated settings by scope, as `SettingScope` writes it, and key. The version rises with each change.
+/// The replicated settings by scope, in the text form of `SettingScope`, and by key. The version increases with each
+/// change.
 public record ScopedSettings(long version, SortedMap<String, SortedMap<String, String>> scopes) implements JsonBody {
     public ScopedSettings {
         scopes = Collections.unmodifiableSortedMap(new TreeMap<>(scopes));

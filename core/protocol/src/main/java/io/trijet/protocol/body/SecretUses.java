@@ -6,7 +6,7 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import java.util.List;
 
-/// What a member tells the leader about secrets that are rotated.
+/// A member's report to the leader on the use of secrets that are being rotated.
 public record SecretUses(List<SecretUse> uses) implements JsonBody {
     public SecretUses {
         uses = List.copyOf(uses);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Sets and removes several settings of one scope at once: all or none.
+/// Sets and removes several settings of one scope atomically.
 public record SettingsChange(SortedMap<String, String> set, List<String> removed) implements JsonBody {
     public SettingsChange {
         set = Collections.unmodifiableSortedMap(new TreeMap<>(set));

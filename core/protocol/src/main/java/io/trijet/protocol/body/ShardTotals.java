@@ -6,11 +6,11 @@ import io.trijet.protocol.json.JsonValue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What one replica of a broker name has counted since `startedMillis`.
+/// The counters of one replica of a broker name since `startedMillis`.
 ///
-/// `commitCounts` is a histogram of the time from append to commit, by the upper bounds of its classes in microseconds.
-/// `lag` is that of all consumer groups, or -1 if it is not known. `standing` has the groups whose offsets have stood
-/// longest although messages wait, with that time in milliseconds.
+/// `commitCounts` is a histogram of the time from append to commit, keyed by the upper bounds of its buckets in
+/// microseconds. `lag` is the total lag of all consumer groups, or -1 if unknown. `standing` lists the groups whose
+/// offsets have been stalled longest although messages are waiting, with that time in milliseconds.
 public record ShardTotals(
         long startedMillis,
         long messagesIn,

@@ -5,7 +5,7 @@ import io.trijet.protocol.json.JsonObject;
 import io.trijet.protocol.json.JsonValue;
 import java.util.List;
 
-/// Who has sent to a topic on one replica of a broker name within the last day.
+/// The producers that have sent to a topic on one replica of a broker name within the last day.
 public record TopicProducers(List<Producer> producers) implements JsonBody {
     /// `sender` is a user or, without users, a producer group. `perSecond` are messages of the last minute, `messages`
     /// those of the last day.

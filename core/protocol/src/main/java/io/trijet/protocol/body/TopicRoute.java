@@ -6,7 +6,7 @@ import io.trijet.protocol.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 
-/// The brokers of a topic, with their queue numbers (RocketMQ: `TopicRouteData`).
+/// The brokers of a topic, with their queue counts (RocketMQ: `TopicRouteData`).
 public record TopicRoute(List<BrokerAddresses> brokers, List<QueueCounts> queues, Optional<String> orderedQueues)
         implements JsonBody {
     public TopicRoute {

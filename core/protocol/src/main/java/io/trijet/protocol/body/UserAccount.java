@@ -7,7 +7,7 @@ import io.trijet.protocol.json.JsonValue;
 import java.util.List;
 import java.util.Optional;
 
-/// A user with what RocketMQ's users lack, which its tools leave out.
+/// A user with Trijet's additional attributes, which RocketMQ's tools ignore.
 public record UserAccount(UserInfo info, List<String> roles, Optional<Rotation> rotation) implements JsonBody {
     private static final String ROLES = "roles";
     private static final String ROTATION = "secretRotation";

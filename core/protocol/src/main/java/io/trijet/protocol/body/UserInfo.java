@@ -6,7 +6,7 @@ import io.trijet.protocol.json.JsonValue;
 import io.trijet.protocol.json.MalformedJsonException;
 import java.util.Optional;
 
-/// A user as tools write and read it (RocketMQ: `UserInfo`). In a change, what is empty stays as it is.
+/// A user as tools write and read it (RocketMQ: `UserInfo`). In an update, empty fields are left unchanged.
 public record UserInfo(String name, Optional<String> password, Optional<Boolean> isSuper, Optional<Boolean> isEnabled)
         implements JsonBody {
     /// `name` is the one in the request's header, which counts.

@@ -15,8 +15,9 @@ import java.util.TreeMap;
 
 /// Addresses of a cluster, read from the configuration of one of its nodes by tools on that node's machine.
 ///
-/// `http` has the URL of this machine's node, `otherHttp` those of nodes on other machines, which have the same port.
-/// Throws `IllegalArgumentException` for a value that is no address; all else is the node's to refuse.
+/// `http` has the URL of this machine's node, and `otherHttp` those of the nodes on other machines, which use the same
+/// port. Throws `IllegalArgumentException` for a value that is not an address; all other validation is left to the
+/// node.
 public record ClusterAddresses(List<Address> nameServers, String http, List<String> otherHttp) {
     /// The file that is read where none is named, if it is there: packages have it here.
     public static final String USUAL_FILE = "/etc/trijet/trijet.conf";

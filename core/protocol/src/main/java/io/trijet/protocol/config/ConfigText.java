@@ -27,7 +27,7 @@ public record ConfigText(List<Line> lines) {
     /// A comment with its sign, or an empty line.
     public record Remark(String text) implements Line {}
 
-    /// A name and its value as it was written, without blanks around it.
+    /// A name and its value as written, without surrounding whitespace.
     public record Setting(String name, String value) implements Line {}
 
     public ConfigText {
@@ -69,7 +69,7 @@ public record ConfigText(List<Line> lines) {
         try {
             one.load(new StringReader(line));
         } catch (IOException e) {
-            throw new UncheckedIOException("a text in memory", e);
+            throw new UncheckedIOException("reading from memory cannot fail", e);
         }
         return one.stringPropertyNames().stream()
                 .map(name -> new Setting(name, one.getProperty(name).strip()))
@@ -90,7 +90,7 @@ public record ConfigText(List<Line> lines) {
         var values = new TreeMap<String, String>();
         for (var each : settings()) {
             if ((each.name() + each.value()).indexOf(REPLACEMENT) >= 0)
-                found.add("the line of '" + each.name() + "' is not UTF-8: save the file as UTF-8");
+                found.add("the line with '" + each.name() + "' is not valid UTF-8: save the file as UTF-8");
             var before = values.put(each.name(), each.value());
             if (before != null && !before.equals(each.value()))
                 found.add(each.name() + " is set twice, to '" + before + "' and to '" + each.value() + "': keep one");

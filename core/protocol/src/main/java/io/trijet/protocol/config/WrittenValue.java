@@ -24,23 +24,23 @@ public final class WrittenValue {
 
     /// Like `plain` for a path, in which `~`, `${user.home}` and `${HOME}` are replaced by the home directory.
     ///
-    /// A path that exists exactly as written is used unchanged, as in earlier versions. Names of directories may
-    /// have a `#` after a blank: what looks like a comment is refused if a directory of that name exists, as for
-    /// data below it that is not formatted yet.
+    /// A path that exists exactly as written is used unchanged, for backward compatibility. A directory name may
+    /// contain a `#` after a space: an apparent comment is rejected as ambiguous if a directory of that name
+    /// exists, for example above a data directory that is not formatted yet.
     public static String path(String text, String home, Predicate<String> exists) {
         if (exists.test(text.strip())) return text.strip();
         var trimmed = trim(text);
         var quoted = QUOTED.matcher(trimmed);
         if (!quoted.matches() && hasDirectoryOfComment(trimmed, exists))
             throw new IllegalArgumentException(
-                    "is what follows '#' a comment? Put it on a line of its own; if it is not, put the path in quotes");
+                    "the text after '#' may be a comment or part of the path: move a comment to its own" + " line, or put the path in quotes");
         var path = plain(text);
         if (path.equals("~") || path.startsWith("~/")) path = home + path.substring(1);
         path = path.replace("${user.home}", home).replace("${HOME}", home);
         var unknown = VARIABLE.matcher(path);
         if (unknown.find())
             throw new IllegalArgumentException(
-                    unknown.group() + " is not replaced here, only ${user.home}: write the whole path");
+                    unknown.group() + " is not expanded here, only ${user.home} is: specify the full path");
         return path;
     }
 
@@ -52,7 +52,7 @@ public final class WrittenValue {
         return false;
     }
 
-    /// Also removes the blanks of word processors and web pages, which `strip` leaves.
+    /// Also removes the Unicode spaces of word processors and web pages, which `strip` keeps.
     private static String trim(String text) {
         int from = 0;
         int to = text.length();

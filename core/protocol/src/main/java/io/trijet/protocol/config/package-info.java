@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The format of a node's configuration file, for the node and for the tools that read the same file.
-/// Start with `ConfigText` (the lines), `WrittenValue` (what a value means) and `ClusterAddresses`.
-/// All pure; which keys there are is known to the module `config`.
+/// The format of a node's configuration file, for the node and for the tools that read the same file. Start with
+/// `ConfigText` (the lines), `WrittenValue` (the meaning of a value) and `ClusterAddresses`. All pure; the keys are
+/// defined in the module `config`.
 @NullMarked
 package io.trijet.protocol.config;
 

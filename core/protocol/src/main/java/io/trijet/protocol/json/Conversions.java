@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Conversions from JSON values to Java's types, as RocketMQ's reader makes them (fastjson): clients in other
-/// languages rely on them. `name` is always for the error message.
+/// Conversions from JSON values to Java types, matching RocketMQ's parser (fastjson): clients in other languages rely
+/// on them. `name` is used only in error messages.
 final class Conversions {
     private Conversions() {}
 
@@ -34,7 +34,7 @@ final class Conversions {
         } catch (NumberFormatException _) {
             double number = asDouble(name, value);
             if (Math.abs(number) < Long.MAX_VALUE) return (long) number;
-            throw wrong(name, "a number of 64 bits", value);
+            throw wrong(name, "a 64-bit number", value);
         }
     }
 
@@ -82,14 +82,14 @@ final class Conversions {
         };
     }
 
-    /// A constant by its place, or by its name in any letter case, with or without underscores. Empty for a text
-    /// that names none; a number that is no place is refused.
+    /// Looks up a constant by its ordinal, or by its name in any letter case, with or without underscores. Empty
+    /// for a string that matches no constant; a number that is not a valid ordinal is rejected.
     static <E extends Enum<E>> Optional<E> asConstant(String name, JsonValue value, Class<E> type) {
         var constants = type.getEnumConstants();
         if (value instanceof Numeric) {
             long place = asLong(name, value);
             if (place >= 0 && place < constants.length) return Optional.of(constants[(int) place]);
-            throw wrong(name, "one of " + Arrays.toString(constants) + " or its place from 0 on", value);
+            throw wrong(name, "one of " + Arrays.toString(constants) + " or its zero-based index", value);
         }
         var text = asText(name, value);
         var wanted = lettersOf(text);

@@ -17,11 +17,11 @@ public final class Json {
 
     private Json() {}
 
-    /// Parses a text within the limits. After the value only blanks may follow.
+    /// Parses a text within the limits. Only whitespace may follow the value.
     public static JsonValue read(MemorySegment utf8) {
         if (utf8.byteSize() > MAX_BYTES)
             throw new MalformedJsonException(
-                    "a JSON text of " + utf8.byteSize() + " bytes; at most " + MAX_BYTES + " are read");
+                    "the JSON text has " + utf8.byteSize() + " bytes; at most " + MAX_BYTES + " are accepted");
         var bytes = new byte[(int) utf8.byteSize()];
         MemorySegment.copy(utf8, 0, MemorySegment.ofArray(bytes), 0, bytes.length);
         return new JsonReader(bytes).readDocument();

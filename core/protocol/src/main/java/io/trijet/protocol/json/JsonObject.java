@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A JSON object. Keeps the order of its members; of several with the same name the last counts.
+/// A JSON object. Preserves the order of its members; if a name is repeated, the last member wins.
 ///
-/// Typed access takes what RocketMQ's reader takes (fastjson): an absent member has the default value, and
-/// `Conversions` says which values count as which. A value that cannot be read so throws a
-/// `MalformedJsonException` that names the member.
+/// Typed access accepts what RocketMQ's parser accepts (fastjson): an absent member has the default value, and
+/// `Conversions` defines how values are coerced. A value that cannot be converted throws a `MalformedJsonException`
+/// that names the member.
 public record JsonObject(List<Member> members) implements JsonValue {
     /// One member. `key` is a `Text` (numeric keys too), or an object.
     public record Member(JsonValue key, JsonValue value) {}
@@ -52,7 +52,7 @@ public record JsonObject(List<Member> members) implements JsonValue {
 
     public int integer(String name, int otherwise) {
         long value = number(name, otherwise);
-        if (value != (int) value) throw new MalformedJsonException(name + " does not fit 32 bits: " + value);
+        if (value != (int) value) throw new MalformedJsonException(name + " does not fit in 32 bits: " + value);
         return (int) value;
     }
 

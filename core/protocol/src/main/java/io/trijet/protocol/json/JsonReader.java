@@ -4,8 +4,8 @@ package io.trijet.protocol.json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 
-/// Parser for RocketMQ's kind of JSON. Beside JSON it takes what fastjson takes of other writers: texts in single
-/// quotes, a comma after the last element, more escapes, and the zero that ends a text in C. Recursive to a
+/// Parser for RocketMQ's JSON dialect. Besides standard JSON it accepts what fastjson accepts from other writers:
+/// single-quoted strings, trailing commas, additional escapes, and the NUL that terminates a C string. Recursive to a
 /// limited depth; reads each byte once.
 final class JsonReader {
     private final byte[] bytes;
@@ -28,7 +28,7 @@ final class JsonReader {
 
     private JsonValue readValue() {
         if (++values > Json.MAX_VALUES)
-            throw new MalformedJsonException("more than " + Json.MAX_VALUES + " values in one text");
+            throw new MalformedJsonException("more than " + Json.MAX_VALUES + " values in one JSON text");
         return switch (peek()) {
             case '{' -> readObject();
             case '[' -> readArray();
@@ -67,7 +67,7 @@ final class JsonReader {
     }
 
     private static MalformedJsonException wrongKey(JsonValue key) {
-        return new MalformedJsonException("a key must be text, a number or an object, was " + Json.write(key));
+        return new MalformedJsonException("a key must be a string, a number or an object, was " + Json.write(key));
     }
 
     private JsonValue.Array readArray() {
@@ -84,7 +84,7 @@ final class JsonReader {
     private void enter() {
         at++;
         if (++depth > Json.MAX_DEPTH)
-            throw new MalformedJsonException("more than " + Json.MAX_DEPTH + " levels deep at byte " + at);
+            throw new MalformedJsonException("nested more than " + Json.MAX_DEPTH + " levels deep at byte " + at);
     }
 
     private JsonValue readWord(String word, JsonValue value) {
@@ -189,7 +189,7 @@ final class JsonReader {
     }
 
     private int peek() {
-        if (at >= bytes.length) throw new MalformedJsonException("the text ends at byte " + at + ", in the middle");
+        if (at >= bytes.length) throw new MalformedJsonException("the JSON text ends unexpectedly at byte " + at);
         return bytes[at] & 0xff;
     }
 

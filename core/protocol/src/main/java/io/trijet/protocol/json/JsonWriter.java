@@ -5,7 +5,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/// Writes JSON without blanks and with all control characters escaped.
+/// Writes JSON without whitespace and with all control characters escaped.
 final class JsonWriter {
     private final StringBuilder out = new StringBuilder();
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.protocol.json;
 
-/// Thrown for invalid or unexpected JSON: broken, too deep, too large, or with other members than expected.
+/// Thrown for invalid or unexpected JSON: malformed, too deeply nested, too large, or with unexpected members.
 public final class MalformedJsonException extends RuntimeException {
     public MalformedJsonException(String message) {
         super(message);

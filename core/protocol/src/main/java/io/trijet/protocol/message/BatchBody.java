@@ -30,7 +30,7 @@ public final class BatchBody {
             long available = batch.byteSize() - at;
             long size = available < FIXED_BYTES ? available : batch.get(INT, at);
             if (size < FIXED_BYTES || size > available)
-                throw malformed(at, "a size of " + size + " with " + available + " bytes left");
+                throw malformed(at, "invalid size " + size + " with " + available + " bytes left");
             parts.add(readPart(batch, at, size));
             at += size;
         }
@@ -40,11 +40,11 @@ public final class BatchBody {
 
     private static Part readPart(MemorySegment batch, long at, long size) {
         long bodyBytes = batch.get(INT, at + 16);
-        if (bodyBytes < 0 || bodyBytes > size - FIXED_BYTES) throw malformed(at, "a body of " + bodyBytes + " bytes");
+        if (bodyBytes < 0 || bodyBytes > size - FIXED_BYTES) throw malformed(at, "invalid body length of " + bodyBytes + " bytes");
         long propertiesAt = at + 20 + bodyBytes;
         long propertiesBytes = batch.get(SHORT, propertiesAt);
         if (propertiesBytes != size - FIXED_BYTES - bodyBytes)
-            throw malformed(at, "properties of " + propertiesBytes + " bytes in a part of " + size);
+            throw malformed(at, "invalid properties length of " + propertiesBytes + " bytes in a message of size " + size);
         return new Part(
                 batch.get(INT, at + 12),
                 batch.asSlice(at + 20, bodyBytes),
@@ -78,6 +78,6 @@ public final class BatchBody {
     }
 
     private static MalformedMessageException malformed(long at, String why) {
-        return new MalformedMessageException("no batch of messages at byte " + at + ": " + why);
+        return new MalformedMessageException("malformed message batch at byte " + at + ": " + why);
     }
 }

@@ -3,10 +3,10 @@ package io.trijet.protocol.message;
 
 import java.util.Optional;
 
-/// Delay that a message's sender asks for (RocketMQ: `HookUtils.handleScheduleMessage`).
+/// The delivery delay that a producer requests for a message (RocketMQ: `HookUtils.handleScheduleMessage`).
 ///
-/// A level counts before a time; of the times the first of `TIMER_DELAY_SEC`, `TIMER_DELAY_MS` and
-/// `TIMER_DELIVER_MS`.
+/// A delay level takes precedence over a time; among the times, the order of precedence is `TIMER_DELAY_SEC`,
+/// `TIMER_DELAY_MS`, `TIMER_DELIVER_MS`.
 public sealed interface Delay {
     Delay NONE = new None();
 

@@ -167,7 +167,7 @@ public final class MessageCodec {
         return bytes.get(INT, bodyLengthAt(bytes, at) - 12);
     }
 
-    /// Notes in a copy of the message that it was tried so often more.
+    /// Increases the reconsume count in a copy of the message.
     public static void addReconsumeTimes(MemorySegment copy, long at, int times) {
         copy.set(INT, bodyLengthAt(copy, at) - 12, reconsumeTimes(copy, at) + times);
     }
@@ -250,7 +250,7 @@ public final class MessageCodec {
         long available = bytes.byteSize() - at;
         if (at < 0 || available < FIXED_BYTES) throw malformed(at, "only " + available + " bytes are left");
         long size = bytes.get(INT, at);
-        if (size < FIXED_BYTES || size > available) throw malformed(at, "a size of " + size + " in " + available);
+        if (size < FIXED_BYTES || size > available) throw malformed(at, "invalid size " + size + "; bytes available: " + available);
         int magic = bytes.get(INT, at + MAGIC);
         if (magic != MAGIC_V1 && magic != MAGIC_V2) throw malformed(at, "magic " + Integer.toHexString(magic));
         long end = at + size;
@@ -262,7 +262,7 @@ public final class MessageCodec {
         lengthAt += topicLengthBytes(bytes, at) + checkedLength(topicBytes(bytes, at, lengthAt), end, at);
         checkedLengthAt(lengthAt, 2, end, at);
         lengthAt += 2 + checkedLength(bytes.get(SHORT, lengthAt), end, at);
-        if (lengthAt != end) throw malformed(at, "its parts end at " + lengthAt + " instead of " + end);
+        if (lengthAt != end) throw malformed(at, "its fields end at " + lengthAt + " instead of " + end);
     }
 
     private static void checkPort(int port, long at) {
@@ -270,17 +270,17 @@ public final class MessageCodec {
     }
 
     private static long checkedLengthAt(long lengthAt, int lengthBytes, long end, long at) {
-        if (lengthAt + lengthBytes > end) throw malformed(at, "a length lies past its end");
+        if (lengthAt + lengthBytes > end) throw malformed(at, "a length field lies past its end");
         return lengthAt;
     }
 
     private static long checkedLength(long length, long end, long at) {
-        if (length < 0 || length > end - at) throw malformed(at, "a part of " + length + " bytes");
+        if (length < 0 || length > end - at) throw malformed(at, "invalid field length of " + length + " bytes");
         return length;
     }
 
     private static MalformedMessageException malformed(long at, String why) {
-        return new MalformedMessageException("no message at byte " + at + ": " + why);
+        return new MalformedMessageException("malformed message at byte " + at + ": " + why);
     }
 
     // ---- offsets of the parts

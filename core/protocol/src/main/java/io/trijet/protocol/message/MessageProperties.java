@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 /// A message's properties in their encoded form: `name \1 value \2`, repeated, UTF-8 (RocketMQ:
 /// `MessageDecoder.string2messageProperties`). The last \2 may be missing.
 ///
-/// Immutable. A look-up scans the bytes and decodes only the value; of equal names the last counts. Names must
+/// Immutable. A lookup scans the bytes and decodes only the value; if a name is repeated, the last one wins. Names must
 /// be ASCII.
 public final class MessageProperties {
     public static final MessageProperties NONE = new MessageProperties(new byte[0]);
@@ -105,7 +105,7 @@ public final class MessageProperties {
         return false;
     }
 
-    /// Begins several changes that cost one copy.
+    /// Begins a series of changes that together cost one copy.
     public Editor edit() {
         return new Editor(this);
     }
@@ -242,7 +242,7 @@ public final class MessageProperties {
         private static String checked(String text) {
             if (text.indexOf(AFTER_NAME) >= 0 || text.indexOf(AFTER_VALUE) >= 0)
                 throw new IllegalArgumentException(
-                        "a property must not contain \\u0001 or \\u0002, as does '" + text + "'");
+                        "a property must not contain \\u0001 or \\u0002, was '" + text + "'");
             return text;
         }
     }

@@ -19,7 +19,7 @@ public final class PropertyNames {
     /// Unique key of a message that was recalled.
     public static final String TIMER_RECALLED_KEY = "TIMER_DEL_UNIQKEY";
 
-    /// Messages with the same one are kept in order.
+    /// Messages with the same sharding key are kept in order.
     public static final String SHARDING_KEY = "__SHARDINGKEY";
     public static final String PRIORITY = "_SYS_MSG_PRIORITY_";
     /// The light queues in which RocketMQ indexes a message as well.
@@ -38,7 +38,7 @@ public final class PropertyNames {
     public static final String MAX_RECONSUME_TIMES = "MAX_RECONSUME_TIMES";
     public static final String DEAD_LETTER_ORIGIN_TOPIC = "DLQ_ORIGIN_TOPIC";
     public static final String DEAD_LETTER_ORIGIN_MESSAGE_ID = "DLQ_ORIGIN_MESSAGE_ID";
-    /// Trijet's own: the dead letter that an operator sent again as this message.
+    /// A Trijet extension: identifies the dead letter that an operator redrove as this message.
     public static final String SENT_AGAIN_FROM = "SENT_AGAIN_FROM";
 
     public static final String TRANSACTION_PREPARED = "TRAN_MSG";

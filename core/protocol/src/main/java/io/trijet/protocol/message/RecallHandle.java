@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/// Handle by which a producer takes back a message that waits for its time (RocketMQ: `RecallMessageHandle`).
+/// The handle with which a producer recalls a delayed message before it is due (RocketMQ: `RecallMessageHandle`).
 public record RecallHandle(String topic, String brokerName, long dueMillis, String uniqueKey) {
     private static final String VERSION = "v1";
     private static final int PARTS = 5;

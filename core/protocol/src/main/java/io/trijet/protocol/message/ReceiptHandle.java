@@ -3,13 +3,13 @@ package io.trijet.protocol.message;
 
 import java.util.Optional;
 
-/// Receipt for one delivery of a popped message, by which its consumer acknowledges it,
-/// as text (RocketMQ: `ExtraInfoUtil`).
+/// The receipt for one delivery of a popped message, in text form, with which its consumer acknowledges it (RocketMQ:
+/// `ExtraInfoUtil`).
 ///
 /// ```
 /// firstOffset poppedMillis invisibleMillis reviveQueue retryMark brokerName queueId queueOffset
 /// ```
-/// Clients build it from the answer to a pop. `poppedMillis` tells one delivery of a message from the next.
+/// Clients build it from the pop response. `poppedMillis` distinguishes one delivery of a message from the next.
 public record ReceiptHandle(
         long firstOffset, long poppedMillis, long invisibleMillis, String broker, int queueId, long queueOffset) {
     /// RocketMQ's brokers note in one of these queues what they popped; Trijet's have none.

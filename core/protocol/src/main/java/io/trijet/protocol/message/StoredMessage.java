@@ -23,7 +23,7 @@ public record StoredMessage(
         MessageProperties properties,
         int storedBytes) {
 
-    /// The id that tells where the message is stored (`MessageId`).
+    /// The id that encodes where the message is stored (`MessageId`).
     public String offsetMessageId() {
         return MessageId.encode(storeHost, physicalOffset);
     }

@@ -4,8 +4,8 @@ package io.trijet.protocol.name;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The version of a RocketMQ client as requests number it (RocketMQ: `MQVersion`). From 4.0.0 on, each release with
-/// single digits has two numbers: one for its snapshot, and the next for itself. Pure.
+/// The version of a RocketMQ client as encoded in requests (RocketMQ: `MQVersion`). From 4.0.0 on, each release with
+/// single-digit components has two numbers: one for its snapshot, and the next for the release itself. Pure.
 public final class ClientVersion {
     /// Of a client that does not say.
     public static final int UNKNOWN = 0;

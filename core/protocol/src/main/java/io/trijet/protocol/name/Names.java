@@ -29,7 +29,7 @@ public final class Names {
     public static final String MIRROR_GROUP_PREFIX = "trijet-mirror-";
 
     public static final String TOOLS_GROUP = "TOOLS_CONSUMER";
-    /// The producer group of dead letters that an operator sends again.
+    /// The producer group of dead letters that an operator redrives.
     public static final String OPERATOR_PRODUCER = "TRIJET_OPERATOR";
     /// Key-value namespace of `orderTopicConf`.
     public static final String ORDERED_TOPICS_NAMESPACE = "ORDER_TOPIC_CONFIG";

@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What a quota of a user, client, topic or consumer group limits.
+/// The quantity that a quota of a user, client, topic or consumer group limits.
 ///
 /// A quota is a replicated setting: `quota-in` = `1000/s`. `parse` reads what `text` writes.
 public enum QuotaKind {
-    MESSAGES_IN("in", Unit.MESSAGES_A_SECOND, "messages that are sent"),
+    MESSAGES_IN("in", Unit.MESSAGES_A_SECOND, "messages sent"),
     BYTES_IN("in-bytes", Unit.BYTES_A_SECOND, "their bodies"),
-    MESSAGES_OUT("out", Unit.MESSAGES_A_SECOND, "messages that are received; an answer without any counts as one"),
-    BYTES_OUT("out-bytes", Unit.BYTES_A_SECOND, "their bytes, with properties"),
+    MESSAGES_OUT("out", Unit.MESSAGES_A_SECOND, "messages received; an empty response counts as one"),
+    BYTES_OUT("out-bytes", Unit.BYTES_A_SECOND, "bytes received, including properties"),
     CONNECTIONS("connections", Unit.COUNT, "connections that send or receive");
 
     /// Unit of a quota's value.
@@ -69,7 +69,7 @@ public enum QuotaKind {
     public Optional<String> faultFor(SettingScope scope) {
         boolean isOfProducers = this == MESSAGES_IN || this == BYTES_IN;
         return isOfProducers && scope.kind() == SettingScope.Kind.GROUP
-                ? Optional.of("a consumer group sends nothing: limit it with out, out-bytes or connections")
+                ? Optional.of("a consumer group does not send messages: limit it with out, out-bytes or connections")
                 : Optional.empty();
     }
 
@@ -104,8 +104,7 @@ public enum QuotaKind {
     }
 
     private IllegalArgumentException unreadable(String text) {
-        return new IllegalArgumentException("'" + text + "' is no value of " + key() + ": expected one from 1 to "
-                + MOST + " " + unit.examples + ", or " + UNLIMITED_TEXT);
+        return new IllegalArgumentException("'" + text + "' is not a valid value for " + key() + ": expected a value from 1 to " + MOST + " " + unit.examples + ", or " + UNLIMITED_TEXT);
     }
 
     public String text(long value) {

@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What a replicated setting applies to (Kafka: config resource): the cluster, one node, or one user, client, topic or
+/// The scope of a replicated setting (Kafka: config resource): the cluster, one node, or one user, client, topic or
 /// consumer group.
 ///
-/// Written `cluster`, `node:n0`, `user:ann`, `client:10.0.0.1@1`, `topic:orders`, `group:billing`. The name `*` holds
-/// for those that have no value of their own. `name` is empty for the cluster only.
+/// Written `cluster`, `node:n0`, `user:ann`, `client:10.0.0.1@1`, `topic:orders`, `group:billing`. The name `*` sets
+/// the default for entities without a value of their own. `name` is empty for the cluster only.
 public record SettingScope(Kind kind, String name) {
     /// Kinds in the order in which they are shown.
     public enum Kind {
@@ -36,7 +36,7 @@ public record SettingScope(Kind kind, String name) {
     public static final int MAX_NAME_CHARS = 255;
 
     public static final SettingScope CLUSTER = new SettingScope(Kind.CLUSTER, "");
-    /// For refusals.
+    /// The accepted forms, for error messages.
     public static final String FORMS = "cluster, "
             + Arrays.stream(Kind.values())
                     .filter(kind -> kind != Kind.CLUSTER)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Text for people at a terminal: tables (`TextTable`), and escaping of text that came from clients (`PlainLine`).
-/// Imports no other package.
+/// Text output for terminals: tables (`TextTable`), and escaping of text that came from clients (`PlainLine`). Imports
+/// no other package.
 @NullMarked
 package io.trijet.protocol.text;
 
