@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 /// Keys for registering with Apache RocketMQ's name servers, and for RocketMQ brokers that register here. See
 /// `docs/migrate.md`.
 final class RegistrationKeys {
-    private static final String HINT = "set register-with-trust = FILE to its CA";
+    private static final String HINT = "register-with-trust = FILE names its CA";
 
     static final Key<List<Address>> NAME_SERVERS = new Key<>(
             "register-with",

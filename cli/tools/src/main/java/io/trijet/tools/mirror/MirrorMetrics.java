@@ -65,7 +65,7 @@ public record MirrorMetrics(Path file, String mirror) {
                 topics,
                 "behind_seconds",
                 "gauge",
-                "Age of the oldest message not yet copied; an upper bound while the source is unreadable.",
+                "Age of the oldest message not yet copied; keeps growing while the source is unreadable.",
                 sums -> sums.behindMillis() / 1e3);
         add(
                 text,
