@@ -16,7 +16,7 @@ final class CompatibilityPageTest {
     @Test
     void requests_that_the_page_calls_refused_are_not_answered() throws Exception {
         String page = SourceTree.read(SourceTree.root().resolve("docs/compatibility.md"));
-        String table = page.substring(page.indexOf("## Requests that are refused"));
+        String table = page.substring(page.indexOf("## Unsupported requests"));
         List<String> refused = table.lines()
                 .filter(line -> line.startsWith("| `"))
                 .map(line -> line.split("\\|", -1)[1])
