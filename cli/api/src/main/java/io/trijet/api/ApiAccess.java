@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Credentials of a program for the HTTP API: a token that is sent at once, copies of nodes' tokens,
-/// the user as whom it runs, and on a node's own machine the node's token, which only the node's user can read.
+/// A program's credentials for the HTTP API: a token that is sent with the first request, copies of nodes' tokens, the
+/// user it runs as, and, on a node's own machine, the node's token, which only the node's user can read.
 public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user) {
     private static final String TOKEN_FILE = "http-token";
     private static final Pattern TOKEN = Pattern.compile("[0-9a-f]{64}");
@@ -37,9 +37,9 @@ public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user
         return token.map(ApiAccess::bearer);
     }
 
-    /// What to try, one after the other, after a refusal that names this file. The user goes before this machine's
-    /// token: what is done is then done in its name, and the file has the same name on every machine, and another
-    /// token.
+    /// The credentials to try, in order, after an error that names this token file. The user comes before this
+    /// machine's token, so that changes are made in the user's name, and because the file has the same name but a
+    /// different token on every machine.
     List<String> authorizations(String host, String tokenFile) throws IOException {
         if (token.isPresent()) return List.of();
         var found = new ArrayList<String>();
@@ -47,7 +47,7 @@ public record ApiAccess(Optional<String> token, List<Path> tokenFiles, User user
         try {
             user.credentials().map(Credentials::basic).ifPresent(found::add);
         } catch (IllegalArgumentException e) {
-            throw new IOException("the user of this program cannot be used: " + e.getMessage(), e);
+            throw new IOException("this program's credentials cannot be used: " + e.getMessage(), e);
         }
         if (OwnAddresses.has(host)) ownToken(tokenFile).map(ApiAccess::bearer).ifPresent(found::add);
         return found;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// A whole answer. `url` is for messages, `date` the time there as HTTP writes it.
+/// A complete HTTP response. `url` is for error messages; `date` is the server's time in HTTP format.
 public record ApiAnswer(String url, int status, Optional<String> date, MemorySegment content) {
     public boolean isOk() {
         return status / 100 == 2;
@@ -25,12 +25,12 @@ public record ApiAnswer(String url, int status, Optional<String> date, MemorySeg
         return new String(body(), StandardCharsets.UTF_8);
     }
 
-    /// Throws `IOException` if the server refuses, or is not Trijet.
+    /// Throws `IOException` if the server returned an error or is not Trijet.
     public JsonNode json() throws IOException {
         try {
             return AnswerJson.MAPPER.readTree(served().body());
         } catch (JacksonException e) {
-            throw new IOException(url + " did not answer with JSON: is it Trijet?", e);
+            throw new IOException(url + " did not respond with JSON: is it Trijet?", e);
         }
     }
 
@@ -39,15 +39,15 @@ public record ApiAnswer(String url, int status, Optional<String> date, MemorySeg
         return AnswerJson.read(json(), type);
     }
 
-    /// This answer. Throws `IOException` with the server's own words if it is a refusal.
+    /// Returns this response, or throws `IOException` with the server's message if it is an error.
     public ApiAnswer served() throws IOException {
         if (isOk()) return this;
         var why = refusal();
         throw new IOException(
-                url + " refuses: " + why.detail() + (why.hint().isEmpty() ? "" : " (" + why.hint() + ")"));
+                url + " rejected the request: " + why.detail() + (why.hint().isEmpty() ? "" : " (" + why.hint() + ")"));
     }
 
-    /// What a refusal says.
+    /// The details of an error response.
     public ProblemDetails refusal() {
         return refusal(status, body());
     }

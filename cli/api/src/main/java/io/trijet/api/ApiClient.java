@@ -22,13 +22,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
 
-/// Asks nodes and the lab over HTTP. Each call has a deadline for its whole answer: the JDK's own ends at the
-/// headers (JDK-8208693), and a node can freeze in the middle. Any thread.
+/// The HTTP client for nodes and the lab. Each call has a deadline for its whole response: the JDK's own timeout covers
+/// only the headers (JDK-8208693), and a node can freeze in the middle of a response. Any thread.
 ///
-/// A server that refuses strangers is asked again with what `ApiAccess` has for it.
+/// If a server requires authentication, the request is retried with the credentials that `ApiAccess` has for it.
 ///
-/// Throws `HttpTimeoutException` if an answer is not whole in time, `TlsFailure` if no encrypted connection comes
-/// about, and `ConnectException` if nothing answers.
+/// Throws `HttpTimeoutException` if a response is not complete in time, `TlsFailure` if the TLS handshake fails, and
+/// `ConnectException` if no connection can be established.
 public final class ApiClient implements AutoCloseable {
     /// The first TLS connection of a process loads hundreds of classes: seconds on a busy machine. The JDK counts
     /// the handshake as a part of connecting.
@@ -116,7 +116,7 @@ public final class ApiClient implements AutoCloseable {
         try {
             return answer.get(within.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            var late = new HttpTimeoutException(base(request.uri()) + " did not answer within " + seconds(within));
+            var late = new HttpTimeoutException(base(request.uri()) + " did not respond within " + seconds(within));
             late.initCause(e);
             throw late;
         } catch (ExecutionException e) {
@@ -130,7 +130,7 @@ public final class ApiClient implements AutoCloseable {
     private static IOException explained(String url, Throwable cause) {
         for (var each = cause; each != null; each = each.getCause())
             if (each instanceof SSLException tls) return new TlsFailure(url, tls);
-        var nothing = new ConnectException("nothing answers at " + url);
+        var nothing = new ConnectException("cannot connect to " + url);
         nothing.initCause(cause);
         return nothing;
     }

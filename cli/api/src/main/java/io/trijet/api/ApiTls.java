@@ -15,9 +15,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/// TLS identity and trust of this program towards a cluster: the issuers in the file that `TRIJET_TLS_TRUST` names,
-/// and the certificate in `TRIJET_TLS_CERTIFICATE` with its key in `TRIJET_TLS_KEY`, for nodes that want one.
-/// It holds for the whole process. Without it, as Java does.
+/// This program's TLS identity and trust for connections to a cluster: the issuers in the file that `TRIJET_TLS_TRUST`
+/// names and, for nodes that require a client certificate, the one in `TRIJET_TLS_CERTIFICATE` with its key in
+/// `TRIJET_TLS_KEY`. It applies to the whole process. Without these variables Java's defaults apply.
 public record ApiTls(Path trust, Optional<Identity> identity) {
     private static final String TRUST = "TRIJET_TLS_TRUST";
     private static final String CERTIFICATE = "TRIJET_TLS_CERTIFICATE";
@@ -33,10 +33,10 @@ public record ApiTls(Path trust, Optional<Identity> identity) {
         var certificate = file(environment, CERTIFICATE);
         var key = file(environment, KEY);
         if (certificate.isPresent() != key.isPresent())
-            throw new IOException(CERTIFICATE + " and " + KEY + " belong together: set both, or neither");
+            throw new IOException(CERTIFICATE + " and " + KEY + " must be used together: set both, or neither");
         if (certificate.isPresent() && trust.isEmpty())
             throw new IOException(
-                    CERTIFICATE + " needs " + TRUST + ": the file with who issued the nodes' certificates");
+                    CERTIFICATE + " needs " + TRUST + ": the file with the CA certificate that issued the nodes' certificates");
         return trust.map(issuers -> new ApiTls(issuers, certificate.map(own -> new Identity(own, key.orElseThrow()))));
     }
 

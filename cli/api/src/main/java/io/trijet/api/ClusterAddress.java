@@ -6,7 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The value of the option `--cluster`: URLs, name servers, or a node's configuration file. Its form says which.
+/// The value of the option `--cluster`: URLs, name servers, or a node's configuration file, distinguished by their
+/// form.
 public sealed interface ClusterAddress {
     /// HTTP addresses of nodes, or that of a lab; at least one.
     record Urls(List<String> urls) implements ClusterAddress {}
@@ -31,6 +32,6 @@ public sealed interface ClusterAddress {
             return new NameServers(String.join(";", parts));
         if (!text.isBlank() && Files.exists(Path.of(text))) return new ConfigFile(Path.of(text));
         throw new IllegalArgumentException(
-                "expected a URL (http://mq1:8071), name servers (mq1:9876,mq2:9876) or a configuration file that exists");
+                "expected a URL (http://mq1:8071), name servers (mq1:9876,mq2:9876) or an existing" + " configuration file");
     }
 }

@@ -5,7 +5,7 @@ import io.trijet.protocol.text.PlainLine;
 import java.io.PrintWriter;
 import java.util.Map;
 
-/// How a command reports an exception that nothing expected: in one line, with the stack trace only on request.
+/// Reports an unexpected exception of a command in one line, with the stack trace only on request.
 public final class InternalFailure {
     private InternalFailure() {}
 

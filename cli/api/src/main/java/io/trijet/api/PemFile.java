@@ -66,9 +66,9 @@ public record PemFile(Path file, String text) {
                         && factory.generateCertificate(new ByteArrayInputStream(block.bytes()))
                                 instanceof X509Certificate one) found.add(one);
         } catch (CertificateException | IllegalArgumentException e) {
-            throw new IOException(file + " holds a certificate that cannot be read", e);
+            throw new IOException(file + " contains a certificate that cannot be read", e);
         }
-        if (found.isEmpty()) throw new IOException(file + " holds no certificate");
+        if (found.isEmpty()) throw new IOException(file + " contains no certificate");
         return found;
     }
 

@@ -17,7 +17,7 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/// Reads a private key from a PEM file, in each of the forms that issuers' programs write:
+/// Reads a private key from a PEM file, in each of the formats that CA tools write:
 ///
 /// | block | form | written by |
 /// |---|---|---|
@@ -26,8 +26,8 @@ import javax.crypto.spec.PBEKeySpec;
 /// | `EC PRIVATE KEY` | SEC 1 | acme.sh, step, `openssl ecparam` |
 /// | `RSA PRIVATE KEY` | PKCS#1 | acme.sh, older openssl |
 ///
-/// The last two become PKCS#8 by a header in front:
-/// `SEQUENCE { INTEGER 0, SEQUENCE { algorithm, parameters }, OCTET STRING { key } }`.
+/// The last two are converted to PKCS#8 by prepending a header: `SEQUENCE { INTEGER 0, SEQUENCE { algorithm, parameters
+/// }, OCTET STRING { key } }`.
 public final class PrivateKeyFile {
     private static final List<String> ALGORITHMS = List.of("EC", "RSA", "Ed25519", "Ed448", "RSASSA-PSS");
 
@@ -45,19 +45,17 @@ public final class PrivateKeyFile {
         for (var block : PemFile.read(file).blocks()) {
             if (!block.label().endsWith("PRIVATE KEY")) continue;
             if (block.headers().contains("ENCRYPTED"))
-                throw new IOException("the key in " + file + " is encrypted in the old way of openssl: convert it with"
-                        + " 'openssl pkcs8 -topk8 -in OLD -out NEW'");
+                throw new IOException("the key in " + file + " uses OpenSSL's legacy encryption: convert it with 'openssl pkcs8 -topk8 -in OLD -out" + " NEW'");
             if (block.label().startsWith("ENCRYPTED") && password.isEmpty())
-                throw new IOException("the key in " + file + " is encrypted: name a file with its password in"
-                        + " tls-key-password-file, or decrypt it with 'openssl pkey -in OLD -out NEW'");
+                throw new IOException("the key in " + file + " is encrypted: set tls-key-password-file to a file with its password, or decrypt it" + " with 'openssl pkey -in OLD -out NEW'");
             try {
                 return key(pkcs8(block, password));
             } catch (GeneralSecurityException | IllegalArgumentException e) {
                 var isEncrypted = password.isPresent() ? ", or its password is wrong" : "";
-                throw new IOException(file + " holds no private key that can be read" + isEncrypted, e);
+                throw new IOException(file + " contains no readable private key" + isEncrypted, e);
             }
         }
-        throw new IOException(file + " holds no private key: it has no block 'BEGIN PRIVATE KEY'");
+        throw new IOException(file + " contains no private key: it has no 'BEGIN PRIVATE KEY' block");
     }
 
     private static PKCS8EncodedKeySpec pkcs8(PemFile.Block block, Optional<String> password)
@@ -85,9 +83,9 @@ public final class PrivateKeyFile {
         }
     }
 
-    /// A key's first bytes do not tell its algorithm in a way that the runtime reads.
+    /// The runtime cannot determine a key's algorithm from its first bytes.
     private static PrivateKey key(PKCS8EncodedKeySpec spec) throws GeneralSecurityException {
-        GeneralSecurityException last = new GeneralSecurityException("no algorithm fits");
+        GeneralSecurityException last = new GeneralSecurityException("unsupported key algorithm");
         for (var algorithm : ALGORITHMS) {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(spec);

@@ -4,14 +4,14 @@ package io.trijet.api;
 import java.util.Locale;
 import javax.net.ssl.SSLException;
 
-/// Failure to encrypt a connection to a server that does answer.
+/// A failed TLS handshake with a server that is reachable.
 public final class TlsFailure extends SSLException {
     private static final long serialVersionUID = 1;
 
     private final String remedy;
 
     TlsFailure(String url, SSLException cause) {
-        super("no encrypted connection to " + url + ": " + cause.getMessage(), cause);
+        super("TLS connection to " + url + " failed: " + cause.getMessage(), cause);
         remedy = remedy(cause);
     }
 
@@ -20,18 +20,18 @@ public final class TlsFailure extends SSLException {
         return remedy;
     }
 
-    /// The runtime tells these cases apart by its sentences only.
+    /// The runtime distinguishes these cases only in its messages.
     private static String remedy(SSLException cause) {
         var text = new StringBuilder();
         for (Throwable each = cause; each != null; each = each.getCause())
             text.append(each).append(' ');
         var said = text.toString().toLowerCase(Locale.ROOT);
         if (said.contains("subject alternative") || said.contains("no name matching"))
-            return "use a host or address that its certificate has ('trijet cert show' lists them), or give it another";
+            return "use a host name or address that is in its certificate ('trijet cert show' lists them)," + " or issue it a new certificate";
         if (said.contains("certificate_required") || said.contains("bad_certificate"))
-            return "it wants a certificate: TRIJET_TLS_CERTIFICATE and TRIJET_TLS_KEY name one with its key";
-        if (said.contains("unrecognized ssl message")) return "it speaks plain text: name it with http://";
+            return "it requires a client certificate: set TRIJET_TLS_CERTIFICATE and TRIJET_TLS_KEY";
+        if (said.contains("unrecognized ssl message")) return "it does not use TLS: use an http:// URL";
         if (said.contains("certificateexpired")) return "its certificate has expired: replace the file";
-        return "TRIJET_TLS_TRUST=FILE names the certificate of who issued the nodes' ones";
+        return "set TRIJET_TLS_TRUST=FILE to the CA certificate that issued the nodes' certificates";
     }
 }

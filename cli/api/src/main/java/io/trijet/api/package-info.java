@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The HTTP API of nodes and lab as all programs of this project call it. Knows no command line and no server.
+/// The client side of the HTTP API of nodes and the lab, shared by all programs of this project. Independent of command
+/// lines and servers.
 ///
-/// Start with `ApiClient`, which asks, with a deadline for each answer.
-/// `ApiAccess` has its credentials, and `ApiTls` decides whose certificates it trusts.
+/// Start with `ApiClient`, which sends requests with a deadline for each response. `ApiAccess` holds its credentials,
+/// and `ApiTls` decides which certificates it trusts.
 @NullMarked
 package io.trijet.api;
 

@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Access check of HTTP servers that control nodes: the host name and the page that a request came by,
-/// and whether the caller has to prove who it is. Pure.
+/// The access check of HTTP servers that control nodes. Checks a request's host name and origin, and decides whether
+/// the caller must authenticate. Pure.
 ///
-/// A browser that shows another site's page can send requests here, and another site's host name can be made
-/// to resolve to this machine (DNS rebinding). So who is trusted because of where it calls from must use an address or
-/// a known name, and must not be a page of another site.
+/// A browser that shows another site's page can send requests here, and another site's host name can be made to resolve
+/// to this machine (DNS rebinding). So a caller that is trusted because of its source address must use an IP address or
+/// a known host name, and must not be a page of another site.
 ///
-/// Processes on this machine (`Callers`) have to prove nothing, unless they are proxies. Others need the token, or are
-/// users of a cluster, which is for the cluster to say.
+/// Processes on this machine (`Callers`) need not authenticate, unless they are proxies. Other callers need the token,
+/// or must be users of a cluster, which the cluster verifies.
 public final class AccessRule {
     private static final Pattern LITERAL = Pattern.compile("[0-9.]+|\\[[0-9A-Fa-f:.]+]");
 
@@ -29,7 +29,7 @@ public final class AccessRule {
         this(ownHosts, Optional.empty(), isReachable, token);
     }
 
-    /// `ownHosts` are the names of this server; `isReachable` tells whether other machines reach it.
+    /// `ownHosts` are the names of this server; `isReachable` is whether other machines can reach it.
     public AccessRule(
             Set<String> ownHosts, Optional<PublicUrl> publicUrl, boolean isReachable, Optional<AccessToken> token) {
         this.publicUrl = publicUrl;
@@ -39,7 +39,7 @@ public final class AccessRule {
         this.token = token;
     }
 
-    /// Reason why a request is refused, with an HTTP status and what to do.
+    /// The reason a request is rejected, with an HTTP status and a hint on what to do.
     public record Refusal(int status, String title, String why, String hint) {}
 
     /// Empty if the request names this server, or an address.
@@ -53,16 +53,15 @@ public final class AccessRule {
         return Optional.of(new Refusal(
                 403,
                 "Unknown host",
-                "this server is not called '" + name + "'",
-                "use its address, the name of its machine, or the one that its configuration gives it;"
-                        + " behind a proxy a node needs http-public-url"));
+                "'" + name + "' is not a known name of this server",
+                "use its IP address, its machine's host name, or the name in its configuration; behind a" + " proxy a node needs http-public-url"));
     }
 
     /// Empty if no page of another site sent the request.
     public Optional<Refusal> refusePage(RequestSource source) {
         if (!isCrossSite(source)) return Optional.empty();
         return Optional.of(new Refusal(
-                403, "Foreign origin", "the request comes from a page of another site", "ask this server directly"));
+                403, "Foreign origin", "the request comes from a page of another site", "send the request to this server directly"));
     }
 
     /// A proxy may replace `Host`, so the public origin is accepted with any. With the public host no other origin is:

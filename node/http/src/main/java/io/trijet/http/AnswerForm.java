@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.http;
 
-/// Form in which a caller gets an answer.
+/// The form of the response that a caller gets.
 enum AnswerForm {
     WHOLE,
     /// For HEAD: the headers.

@@ -7,7 +7,7 @@ import io.trijet.http.HttpConnections.Limits;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/// Writes HTTP answers to one connection, each in the form that its caller understands. Each write has a deadline.
+/// Writes HTTP responses to one connection, each in the form that its caller understands. Each write has a deadline.
 /// Owned by the connection's thread.
 final class AnswerWriter implements DataWriter {
     private static final String END_OF_LINE = "\r\n";

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Tells by address whether a caller is a process on this machine.
+/// Determines from its address whether a caller is a process on this machine.
 ///
 /// Not possible in a container, where published ports and sidecar proxies call from the container's own
 /// addresses.

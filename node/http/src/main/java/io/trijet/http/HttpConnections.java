@@ -16,14 +16,14 @@ import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Manages the open connections of one HTTP server, so that no peer holds one for long by sending half a
-/// request or by not reading its answer.
+/// Manages the open connections of one HTTP server, so that no peer can hold one for long by sending a partial request
+/// or not reading its response.
 ///
-/// Such a connection is closed at its deadline. Before that, when the last free connection is taken, the one
-/// that has waited for its peer longest is closed: a caller is kept out only while all connections are busy
-/// with requests.
+/// Such a connection is closed at its deadline. In addition, when the last free connection is taken, the one that has
+/// waited longest for its peer is closed. A caller is therefore locked out only while all connections are busy with
+/// requests.
 ///
-/// Each connection belongs to the thread that serves it; a thread of this object's own looks for deadlines.
+/// Each connection is owned by the thread that serves it; a dedicated thread checks the deadlines.
 public final class HttpConnections implements ServerConnectionSelector, AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
@@ -68,7 +68,7 @@ public final class HttpConnections implements ServerConnectionSelector, AutoClos
         return connections;
     }
 
-    /// Tells a connection what its caller asked for.
+    /// Passes the details of each request to its connection.
     private static final class Requests implements Http1ConnectionListener {
         @Override
         public void prologue(ConnectionContext context, HttpPrologue prologue) {

@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The files of a page that is built from `web` and committed (`lab/web/build`), so that nobody needs Node to use it.
+/// The static files of a web page. They are built from `web` (`lab/web/build`) and committed, so using the page does
+/// not require Node.js.
 ///
-/// All but the page itself are named by their content, so a browser may keep them; `keptBy` says whose caches may. They
-/// are read for each request: none is kept in memory. Nothing of the page comes from elsewhere, and the policy sent
-/// with it lets nothing else run. `bundle` is the directory of the class path that has them.
+/// All files except the page itself are named by their content, so browsers may cache them; `keptBy` says which caches
+/// may. They are read for each request and never held in memory. The page loads nothing from other origins, and its
+/// content security policy enforces that. `bundle` is the class path directory that contains the files.
 public record PageFiles(String bundle, String keptBy) {
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";

@@ -4,10 +4,10 @@ package io.trijet.http;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Deadline of one connection's wait for its peer to send or to read.
+/// The deadline of one connection's wait for its peer to send or to read.
 ///
-/// The connection's thread begins and ends a wait. Any other thread may give it up: that interrupts the
-/// connection's thread, which closes the socket.
+/// The connection's thread begins and ends a wait. Any other thread may abort it: that interrupts the connection's
+/// thread, which closes the socket.
 final class PeerWait {
     /// Null while it does not wait.
     private @Nullable Thread thread;

@@ -8,12 +8,11 @@ import io.helidon.webserver.http.ServerRequest;
 import java.util.Locale;
 import java.util.Set;
 
-/// Tells from a request's headers whether another site's page sent it. Absent headers are empty; host names
-/// are in lower case, which does not change their meaning (RFC 9110 4.2.3). Pure.
+/// Determines from a request's headers whether another site's page sent it. Absent headers are empty; host names are in
+/// lower case, which does not change their meaning (RFC 9110 4.2.3). Pure.
 ///
-/// A browser names the sending page's origin in `Origin`, or tells with `Sec-Fetch-Site` that the page is of another
-/// site. Of links, images and redirects it tells neither (`isPageUnknown`) to a server without https that is not on its
-/// own machine.
+/// A browser sends the page's origin in `Origin`, or marks a cross-site request with `Sec-Fetch-Site`. For links,
+/// images and redirects it sends neither (`isPageUnknown`) to a remote server without HTTPS.
 ///
 /// `isProxied`: a header says that the request came through a proxy, so the peer's address is not the caller's.
 public record RequestSource(

@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Received beginning of a request, one character a byte. Pure.
+/// The beginning of a received request, one character per byte. Pure.
 ///
-/// The library reads HTTP/1.1 only, and waits for the end of a line whatever it is sent. Load balancers and older
-/// proxies ask in HTTP/1.0, which a server of 1.1 has to answer (RFC 9110 2.5), so that is rewritten.
+/// The library parses only HTTP/1.1, and waits for the end of a line whatever it receives. Load balancers and older
+/// proxies send HTTP/1.0, which an HTTP/1.1 server must accept (RFC 9110 2.5), so such requests are rewritten.
 record RequestStart(String text) {
     static final RequestStart NOTHING = new RequestStart("");
 

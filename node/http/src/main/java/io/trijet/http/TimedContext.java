@@ -26,8 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The library's view of a connection, with a deadline for each read and write. It ends where its caller asked for
-/// that, or sends what is no request. Owned by the connection's thread.
+/// The library's view of a connection, with a deadline for each read and write. It closes when the caller has asked for
+/// that, or sends something that is not a request. Owned by the connection's thread.
 final class TimedContext implements ConnectionContext {
     private final ConnectionContext context;
     private final PeerWait wait;
@@ -49,14 +49,14 @@ final class TimedContext implements ConnectionContext {
         this.writer = new AnswerWriter(context.dataWriter(), wait, limits);
     }
 
-    /// `awaitsRequest` tells whether the library waits for the first line of a request.
+    /// `awaitsRequest` returns whether the library is waiting for the first line of a request.
     void servedBy(BooleanSupplier awaitsRequest) {
         this.awaitsRequest = awaitsRequest;
     }
 
     /// Called once a request's first line was read.
     void begin(Method method) {
-        if (isLast) throw new CloseConnectionException("the caller said that there would be no further request");
+        if (isLast) throw new CloseConnectionException("the caller asked to close the connection");
         boolean isHead = method.equals(Method.HEAD);
         writer.begin(isHead ? AnswerForm.WITHOUT_BODY : isOld ? AnswerForm.WITHOUT_CHUNKS : AnswerForm.WHOLE);
     }

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Detects blocked event loops from a thread of its own: a loop may hang in a write to a disk, a page fault,
-/// or any other call that does not return. The reaction runs on that thread, because the loop cannot.
+/// Detects blocked event loops from a dedicated thread. A loop may hang in a disk write, a page fault, or any other
+/// call that does not return. The reaction runs on the detector's thread, because the loop cannot run it.
 ///
-/// Every 100 ms each loop is asked to run a task. `silentNanos` and `isInKernel` may be called from any thread
-/// and need no loop. Time in which this whole process did not run does not count.
+/// Every 100 ms each loop is asked to run a task. `silentNanos` and `isInKernel` may be called from any thread and need
+/// no loop. Time during which the whole process was paused does not count.
 public final class BlockedLoopDetector implements AutoCloseable {
     static final Duration INTERVAL = Duration.ofMillis(100);
     private static final long LONGEST_STEP_NANOS = 2 * INTERVAL.toNanos();
@@ -139,10 +139,10 @@ public final class BlockedLoopDetector implements AutoCloseable {
     private static void log(boolean isBlocked, long silentMillis, boolean isInKernel) {
         if (isBlocked)
             LOG.error(
-                    "event loop blocked, refusing clients millis={} waitsFor={}",
+                    "event loop blocked, rejecting clients millis={} waitsFor={}",
                     silentMillis,
                     isInKernel ? "disk" : "unknown");
-        else LOG.info("event loops run again, accepting clients");
+        else LOG.info("event loops are running again, accepting clients");
     }
 
     /// Why the node cannot answer at present, for people; empty while its loops run. Any thread.
@@ -151,8 +151,8 @@ public final class BlockedLoopDetector implements AutoCloseable {
         if (silentMillis <= INTERVAL.toMillis() * 5) return Optional.empty();
         return Optional.of("this node's event loop has not run for " + silentMillis + " ms: "
                 + (isInKernel()
-                        ? "it waits for a disk that does not answer; look at the file systems of its data and its log"
-                        : "the machine is overloaded, or the process hangs"));
+                        ? "it is waiting for an unresponsive disk; check the file systems that hold its data and" + " its log"
+                        : "the machine is overloaded, or the process is hung"));
     }
 
     @Override

@@ -5,9 +5,9 @@ import java.time.Duration;
 
 /// Decides when an event loop counts as blocked. Pure.
 ///
-/// A loop is blocked if it could run and does not: it waits for the kernel, usually for a disk that does not
-/// finish a write. A loop that runs or waits for a processor is just busy: on a starved machine clients are
-/// served no better elsewhere.
+/// A loop is blocked if it has work but is waiting in the kernel, usually for a disk write that does not complete. A
+/// loop that is running or waiting for a CPU is merely busy: on a starved machine clients are served no better
+/// elsewhere.
 final class BlockedLoopRule {
     private BlockedLoopRule() {}
 

@@ -78,7 +78,7 @@ public final class EventLoopLane implements Lane {
 
     @Override
     public Timer at(long deadlineNanos, Runnable task) {
-        assert isCurrent() : "a timer set from outside lane " + name;
+        assert isCurrent() : "timer set from outside lane " + name;
         long delay = Math.max(0, deadlineNanos - clock.nanos());
         var scheduled = loop.schedule(() -> enter(task), delay, TimeUnit.NANOSECONDS);
         return () -> scheduled.cancel(false);

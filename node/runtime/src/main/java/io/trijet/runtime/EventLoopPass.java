@@ -6,12 +6,12 @@ import io.trijet.environment.Clock;
 import io.trijet.environment.YieldedTasks;
 import java.util.ArrayList;
 
-/// Runs the work at the end of each pass of an event loop: first the lanes' deferred tasks (append, force,
-/// send, answer), then the connections' writes, each with one system call.
+/// Runs the work at the end of each pass of an event loop: first the lanes' deferred tasks (append, fsync, send,
+/// respond), then the connections' writes, each with one system call.
 ///
-/// A pass waits for ready sockets, reads them, runs queued tasks and due timers, gives yielded tasks a turn,
-/// and then runs this. Owned by the loop's thread. A task deferred by a deferred task belongs to the next
-/// pass; that pass, and one with yielded tasks, looks at the sockets without waiting for them.
+/// A pass waits for ready sockets, reads them, runs queued tasks and due timers, gives yielded tasks a turn, and then
+/// runs this. Owned by the loop's thread. A task deferred by a deferred task belongs to the next pass; that pass, like
+/// one with yielded tasks, polls the sockets without blocking.
 final class EventLoopPass {
     private final SingleThreadEventLoop loop;
     private ArrayList<Runnable> deferred = new ArrayList<>();

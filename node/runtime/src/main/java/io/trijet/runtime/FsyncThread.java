@@ -10,9 +10,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The thread that calls fsync for one directory, so that no lane blocks.
 ///
-/// Forces run in the order of the requests. Consecutive requests for the same file are served by one system
-/// call, which covers them all because it begins after them. The thread starts with the first request and is
-/// never interrupted.
+/// Fsyncs run in request order. Consecutive requests for the same file are served by one system call, which covers them
+/// all because it begins after them. The thread starts with the first request and is never interrupted.
 final class FsyncThread {
     /// A file, or the names in a directory.
     interface Forceable {

@@ -18,15 +18,15 @@ import java.util.Optional;
 ///                                            ◄── proof: HMAC("accept", hello, challenge)
 /// ```
 ///
-/// The dialler proves itself first, so an unknown peer only gets random bytes. Both proofs contain both
-/// nonces, so a recorded handshake cannot be replayed. The labels keep one side's proof from being sent back
-/// as the other's. Each direction's checksum seed is derived from the same transcript. Pure.
+/// The dialler authenticates first, so an unknown peer only receives random bytes. Both proofs contain both nonces, so
+/// a recorded handshake cannot be replayed. The labels prevent one side's proof from being reflected as the other's.
+/// Each direction's checksum seed is derived from the same transcript. Pure.
 final class Handshake {
     static final int NONCE_BYTES = 32;
     static final int PROOF_BYTES = 32;
     /// The oldest and the newest protocol version of this build.
     static final int VERSION = 1;
-    /// Said instead by a node that is no member and asks to become one. Earlier builds refuse it.
+    /// Sent instead by a non-member that requests to join. Earlier builds reject it.
     static final int VISIT = 2;
 
     private static final int MAGIC = 0x54724a74; // TrJt
@@ -90,16 +90,16 @@ final class Handshake {
         return ByteBuffer.wrap(secret.proof(label, hello, challenge)).getLong();
     }
 
-    /// Why `hello` is refused; empty if it is accepted. Its claims are not proven yet.
+    /// Returns why `hello` is rejected, or empty if it is accepted. Its claims are not authenticated yet.
     static Optional<String> refusal(Hello hello, String clusterId, NodeId self) {
         if (hello.version() != VERSION && hello.version() != VISIT) {
-            return Optional.of("speaks member protocol " + hello.version() + ", this node speaks " + VERSION);
+            return Optional.of("uses member protocol " + hello.version() + ", but this node uses " + VERSION);
         }
         if (!hello.clusterId().equals(clusterId)) {
-            return Optional.of("belongs to cluster id " + hello.clusterId() + ", this node to " + clusterId);
+            return Optional.of("belongs to cluster id " + hello.clusterId() + ", but this node belongs to " + clusterId);
         }
         if (!hello.to().equals(self)) {
-            return Optional.of("looks for node " + hello.to() + ", this is " + self);
+            return Optional.of("expects node " + hello.to() + ", but this node is " + self);
         }
         return Optional.empty();
     }

@@ -84,12 +84,12 @@ abstract sealed class HandshakeSide {
             var known = challenge;
             if (known == null) {
                 if (message.length != Handshake.NONCE_BYTES)
-                    return new Step.Refused("its challenge has a wrong length");
+                    return new Step.Refused("its challenge has the wrong length");
                 challenge = bound(message);
                 return new Step.Answer(Handshake.dialProof(secret, hello(), challenge));
             }
             boolean proven = ClusterSecret.same(message, Handshake.acceptProof(secret, hello(), known));
-            if (!proven) return new Step.Refused("could not prove that it knows the secret");
+            if (!proven) return new Step.Refused("failed to authenticate with the cluster secret");
             return new Step.Established(
                     hello.to(),
                     Optional.empty(),
@@ -106,7 +106,7 @@ abstract sealed class HandshakeSide {
         /// Null until the dialler has sent it.
         private @Nullable Hello hello;
 
-        /// `mayDial` tells which members are expected to connect.
+        /// `mayDial` returns whether a member is expected to connect.
         Acceptor(
                 ClusterSecret secret,
                 byte[] nonce,
@@ -134,13 +134,13 @@ abstract sealed class HandshakeSide {
 
         private Step greeted(byte[] message) {
             var decoded = Hello.decode(message);
-            if (decoded.isEmpty()) return new Step.Refused("does not speak the member protocol");
+            if (decoded.isEmpty()) return new Step.Refused("does not use the member protocol");
             var refusal = Handshake.refusal(decoded.get(), clusterId, self);
             if (refusal.isPresent()) return new Step.Refused(refusal.get());
             var from = decoded.get().from();
             boolean isVisit = decoded.get().version() == Handshake.VISIT;
             if (!isVisit && !mayDial.test(from))
-                return new Step.Refused("says it is " + from + ", which is not to connect here");
+                return new Step.Refused("claims to be " + from + ", which is not expected to connect to this node");
             hello = decoded.get();
             return new Step.Answer(Arrays.copyOf(nonce, nonce.length));
         }
@@ -149,7 +149,7 @@ abstract sealed class HandshakeSide {
             var transcript = known.encoded();
             var challenge = bound(nonce);
             if (!ClusterSecret.same(message, Handshake.dialProof(secret, transcript, challenge))) {
-                return new Step.Refused("says it is " + known.from() + " but could not prove that it knows the secret");
+                return new Step.Refused("claims to be " + known.from() + " but failed to authenticate with the cluster secret");
             }
             return new Step.Established(
                     known.from(),

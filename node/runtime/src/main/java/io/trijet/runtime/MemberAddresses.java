@@ -30,7 +30,8 @@ public record MemberAddresses(
         }
     }
 
-    /// Refuses a node that is to come, with an `IllegalArgumentException`, if members could not talk to it safely.
+    /// Rejects a joining node, with an `IllegalArgumentException`, if members could not communicate with it
+    /// securely.
     public void check(NodeId node, Address address) {
         if (secret.isEmpty()) requireLoopback("member " + node, address);
     }
@@ -41,7 +42,6 @@ public record MemberAddresses(
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(what + " has an unknown host: " + address, e);
         }
-        throw new IllegalArgumentException(what + " is " + address + ", which is not loopback: members that talk over"
-                + " a network need a shared secret, set secret-file");
+        throw new IllegalArgumentException(what + " is " + address + ", which is not a loopback address: nodes that communicate over a network need a shared" + " secret, set secret-file");
     }
 }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// One TCP connection between two members: first the handshake, then frames in both directions.
 ///
-/// Owned by the network's loop. Until the handshake is done it accepts only short messages, for a short time,
-/// and delivers nothing. Any error closes it; the side that dialled dials again.
+/// Owned by the network's loop. Until the handshake completes it accepts only short messages, for a short time, and
+/// delivers nothing. Any error closes it; the side that dialled then reconnects.
 final class MemberConnection extends ByteToMessageDecoder {
     /// Callbacks to the network, on the loop.
     interface Owner {
@@ -90,7 +90,7 @@ final class MemberConnection extends ByteToMessageDecoder {
         int limit = streams == null ? limits.handshakeBytes() : limits.frameBytes();
         if (length <= 0 || length > limit) {
             in.skipBytes(in.readableBytes());
-            refuse("sent a frame of length " + length + ", allowed are 1 to " + limit);
+            refuse("sent a frame of length " + length + ", must be from 1 to " + limit);
         } else if (in.readableBytes() - MemberFrame.LENGTH_BYTES >= length) {
             var frame = in.skipBytes(MemberFrame.LENGTH_BYTES).readSlice(length);
             if (ctx.channel().isActive()) handle(ctx, frame);
@@ -113,7 +113,7 @@ final class MemberConnection extends ByteToMessageDecoder {
             if (message.channel().equals(MemberSilence.CHANNEL)) silence.expect();
             else owner.received(this, known.peer(), message);
         } catch (BadFrameException e) {
-            refuse("sent a bad frame: " + e.getMessage());
+            refuse("sent an invalid frame: " + e.getMessage());
         }
     }
 

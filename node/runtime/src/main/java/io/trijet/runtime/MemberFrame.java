@@ -49,11 +49,11 @@ final class MemberFrame {
         int covered = start + CHECKSUM_BYTES;
         int length = frame.writerIndex() - covered;
         if (frame.getInt(start) != checksums.next(frame.nioBuffer(covered, length))) {
-            throw new BadFrameException("checksum differs: damaged on the way, lost or repeated");
+            throw new BadFrameException("checksum mismatch: a frame was corrupted in transit, lost or duplicated");
         }
         int channelLength = frame.getUnsignedByte(covered);
         int message = covered + 1 + channelLength;
-        if (message > frame.writerIndex()) throw new BadFrameException("channel name runs past the frame");
+        if (message > frame.writerIndex()) throw new BadFrameException("the channel name extends past the end of the frame");
         var channel = frame.toString(covered + 1, channelLength, StandardCharsets.UTF_8);
         return new Received(channel, MemorySegment.ofBuffer(frame.nioBuffer(message, frame.writerIndex() - message)));
     }

@@ -5,10 +5,10 @@ import java.time.Duration;
 
 /// Limits of the network between members.
 ///
-/// A handshake message longer than `handshakeBytes`, a handshake not done by `handshakeDeadline`, a connection
-/// beyond `unproven` unauthenticated ones, and a frame longer than `frameBytes` each close that connection. A
-/// message that would make more than `outboundBytes` wait for a member is dropped. A member that sends nothing
-/// for `silence` counts as gone. Dialling is repeated after `firstPause`, doubled up to `longestPause`.
+/// A connection is closed if a handshake message exceeds `handshakeBytes`, the handshake does not complete within
+/// `handshakeDeadline`, there are already `unproven` unauthenticated connections, or a frame exceeds `frameBytes`. A
+/// message is dropped if more than `outboundBytes` would be queued for a member. A member that sends nothing for
+/// `silence` is considered down. Reconnection uses exponential backoff from `firstPause` to `longestPause`.
 public record MemberLimits(
         int handshakeBytes,
         Duration handshakeDeadline,

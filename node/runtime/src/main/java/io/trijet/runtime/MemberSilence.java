@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// Keep-alive of member connections, which detects a silent member independently of the platform's TCP: each
 /// end sends an empty message on a separate channel several times within the allowed silence.
 ///
-/// The first such message tells that the other end sends them too. An older version does not, and ignores the
-/// ones that it gets; its silence means nothing. Owned by the connection's loop.
+/// The first such message shows that the other end supports keep-alives. An older version sends none and ignores those
+/// it receives, so its silence means nothing. Owned by the connection's loop.
 final class MemberSilence {
     static final String CHANNEL = "alive";
 

@@ -27,7 +27,7 @@ public final class NativeTransport {
             directory(temporary, data).ifPresent(found -> System.setProperty(DIRECTORY, found.toString()));
         if (!Epoll.isAvailable())
             LOG.warn(
-                    "no epoll, using nio reason=\"{}\" temporaryDirectory={}",
+                    "epoll is unavailable, using nio reason=\"{}\" temporaryDirectory={}",
                     rootOf(Epoll.unavailabilityCause()),
                     temporary);
     }
@@ -38,7 +38,7 @@ public final class NativeTransport {
         return Optional.of(data.toAbsolutePath());
     }
 
-    /// On a file system mounted with `noexec` the kernel refuses execution, whatever the file's permissions.
+    /// On a file system mounted with `noexec` the kernel denies execution, whatever the file's permissions.
     private static boolean mayExecute(Path directory) {
         try {
             var executable = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));

@@ -12,11 +12,11 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Owner and permissions of files that are created in a directory.
-/// They have messages in them, so only the directory's owner and its group may read them.
+/// The owner and permissions of files created in a directory. The files contain messages, so only the directory's owner
+/// and its group may read them.
 ///
-/// What root creates belongs to the directory's owner: a data directory that root formats is that of the service,
-/// which runs as another user.
+/// Files that root creates are given to the directory's owner, because a data directory that root formats belongs to
+/// the service, which runs as another user.
 public final class NewFiles {
     /// The permissions of a new file.
     static final FileAttribute<Set<PosixFilePermission>> CLOSED =

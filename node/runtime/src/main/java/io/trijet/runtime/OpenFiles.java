@@ -4,7 +4,7 @@ package io.trijet.runtime;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/// Limit of open files and sockets of this process.
+/// This process's limit on open files and sockets.
 public final class OpenFiles {
     private OpenFiles() {}
 

@@ -21,16 +21,14 @@ public final class OwnersFile {
 
     private OwnersFile() {}
 
-    /// The text of a file that is closed to others. `what` names it in the refusal.
+    /// Reads a file that other users cannot access. `what` names it in the error.
     public static String read(String what, Path file) throws IOException {
         if (!Files.exists(file)) throw new IOException(what + " " + file + " does not exist");
         if (!Files.isReadable(file))
-            throw new IOException(what + " " + file + " cannot be read by user " + System.getProperty("user.name")
-                    + ": make that its owner");
+            throw new IOException(what + " " + file + " cannot be read by user " + System.getProperty("user.name") + ": make that user its owner");
         var open = openFor(Files.getPosixFilePermissions(file), () -> ownersOnly(file));
         if (open.isPresent())
-            throw new IOException(what + " " + file + " is open to others (" + open.get()
-                    + "): run chmod 600 on it and, if it was exposed, make a new secret");
+            throw new IOException(what + " " + file + " is accessible to other users (" + open.get() + "): run chmod 600 on it and, if it was exposed, create a new secret");
         return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 

@@ -43,7 +43,7 @@ final class PageCache {
             try {
                 cache.dropNow(file, position, window);
             } catch (Throwable e) {
-                throw new AssertionError("the C library took no call", e);
+                throw new AssertionError("the call to the C library failed", e);
             }
         });
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// One open file, as a `DiskFile` on a `FileChannel`.
 ///
-/// A failed force is final: every later force of this file fails without asking the disk again. Uses
-/// fdatasync, which includes the size if that is needed to read the data back.
+/// A failed fsync is final: every later fsync of this file fails without a system call. Uses fdatasync, which includes
+/// the size if that is needed to read the data back.
 final class RealFile implements DiskFile, FsyncThread.Forceable {
     private final Path path;
     private final String name;
@@ -59,7 +59,7 @@ final class RealFile implements DiskFile, FsyncThread.Forceable {
 
     @Override
     public void force() throws IOException {
-        if (broken.get()) throw new IOException("an earlier force of file " + name + " failed");
+        if (broken.get()) throw new IOException("an earlier fsync of file " + name + " failed");
         try {
             channel.force(false);
         } catch (IOException e) {

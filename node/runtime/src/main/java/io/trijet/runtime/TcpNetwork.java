@@ -109,8 +109,8 @@ public final class TcpNetwork implements Network, AutoCloseable {
         });
     }
 
-    /// While it is open, whoever knows the secret may connect under any name: a node that is to join a cluster may be
-    /// configured for nodes that have left it since.
+    /// While open, any peer that knows the secret may connect under any name: a joining node may be configured with
+    /// nodes that have since left the cluster.
     public void open(boolean toAll) {
         loop.execute(() -> isOpen = toAll);
     }
@@ -242,7 +242,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
     private void accept(Channel channel) {
         if (unproven >= limits.unproven()) {
             meter.add(ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
-            refusals.refused("member connection refused", channel.remoteAddress(), "too many unproven connections");
+            refusals.refused("member connection rejected", channel.remoteAddress(), "too many unauthenticated connections");
             var _ = channel.close();
             return;
         }
@@ -262,7 +262,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
         if (tls.mode() == TlsMode.PERMISSIVE) return;
         meter.add(ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
         refusals.refused(
-                "member connection refused", channel.remoteAddress(), "in plain text, and member-tls = enforcing");
+                "member connection rejected", channel.remoteAddress(), "plaintext connection, but member-tls = enforcing");
     }
 
     private boolean mayDial(NodeId node) {
@@ -324,7 +324,7 @@ public final class TcpNetwork implements Network, AutoCloseable {
                 receivers.deliver(peer, message);
                 return;
             }
-            refused(connection, true, peer + " is no member, and spoke on channel " + message.channel());
+            refused(connection, true, peer + " is not a member, but sent on channel " + message.channel());
             connection.close();
         }
 
@@ -340,13 +340,13 @@ public final class TcpNetwork implements Network, AutoCloseable {
         @Override
         public void refused(MemberConnection connection, boolean proven, String why) {
             meter.add(proven ? ServerMetric.MEMBER_FRAMES_REFUSED : ServerMetric.MEMBER_HANDSHAKES_REFUSED, 1);
-            refusals.refused("member connection refused", connection.remote(), why);
+            refusals.refused("member connection rejected", connection.remote(), why);
         }
 
         @Override
         public void silent(MemberConnection connection) {
             meter.add(ServerMetric.MEMBER_CONNECTIONS_SILENT, 1);
-            LOG.info("member sends nothing any more, closing its connection remote={}", connection.remote());
+            LOG.info("member has gone silent, closing its connection remote={}", connection.remote());
         }
     }
 

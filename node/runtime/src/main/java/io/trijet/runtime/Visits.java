@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/// Connections between a node that asks to become a member and those that are: on either end, one for each other
-/// node. They make nobody a member, and are not those on which members talk.
+/// Connections between a node that requests to join and the existing members: on either end, one for each other node.
+/// They do not confer membership, and are separate from the member connections.
 ///
-/// Changed on the network's loop; any thread finds.
+/// Modified on the network's loop; any thread may look one up.
 final class Visits {
     private final MemberAddresses addresses;
     private final MemberLimits limits;

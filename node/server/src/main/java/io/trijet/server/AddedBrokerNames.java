@@ -10,8 +10,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Opens the broker names that the cluster gets while this node runs: first the port, then the log. The other nodes
-/// hear of a name only when both are there. Owned by a thread of its own, which begins when it is needed.
+/// Opens the broker names that are added to the cluster while this node runs: first the port, then the log. The other
+/// nodes are notified only when both are open. Owned by a dedicated thread, which starts on demand.
 final class AddedBrokerNames implements AutoCloseable {
     private static final Duration AGAIN = Duration.ofSeconds(1);
     private static final Duration STOP = Duration.ofSeconds(2);

@@ -16,10 +16,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.slf4j.LoggerFactory;
 
-/// The file `audit-file`: who changed what, and who was refused. Another one begins each day, and after 64 MiB.
+/// The audit log, `audit-file`: who changed what, and who was denied. It is rotated daily and at 64 MiB.
 final class AuditFile {
     private static final String CHANGES = "audit";
-    /// Refusals stay in the node's log as well.
+    /// Denials also go to the node's log.
     private static final String REFUSALS = "io.trijet.shard.access.AccessLog";
 
     private static final FileSize LARGEST = FileSize.valueOf("64MB");
@@ -58,13 +58,14 @@ final class AuditFile {
         logger.setLevel(Level.INFO);
     }
 
-    /// Closed to strangers, and told at the start if it cannot be written: logback would only go on without it.
+    /// Creates the file without access for other users, and fails at startup if it is not writable: logback would
+    /// just continue without it.
     private static void create(Path file) throws ConfigException {
         try {
             if (!Files.exists(file))
                 Files.createFile(
                         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")));
-            if (!Files.isWritable(file)) throw new IOException("it is not writable for this user");
+            if (!Files.isWritable(file)) throw new IOException("it is not writable by this user");
         } catch (IOException e) {
             throw new ConfigException("audit-file " + file + " cannot be written: " + e, e);
         }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How a node comes into its cluster: it forms it with the others, or joins it, before a broker may run on its data
-/// directory. Later it lets others join.
+/// Bootstraps a node into its cluster. The node forms the cluster with the others, or joins it, before a broker may run
+/// on its data directory. Later it lets other nodes join.
 final class Beginning {
     private static final Logger LOG = LoggerFactory.getLogger(Beginning.class);
 
@@ -48,7 +48,7 @@ final class Beginning {
             network.open(true);
             network.dial();
             if (config.changes().isNew()) join(environment);
-            else LOG.info("waiting until every member of {} is started, to form the cluster", members());
+            else LOG.info("waiting for all of {} to start, to form the cluster", members());
         }
         var failure = decided.join();
         network.open(false);
@@ -64,9 +64,9 @@ final class Beginning {
         var self = config.node().self();
         var others = members().stream().filter(member -> !member.equals(self)).toList();
         var own = config.memberAddresses().members().get(self);
-        if (own == null) throw new IllegalStateException("node " + self + " has no address for members");
+        if (own == null) throw new IllegalStateException("node " + self + " has no member address");
         boolean asks = config.changes().asks();
-        if (asks) LOG.info("asking {} to take this node into their cluster", others);
+        if (asks) LOG.info("requesting to join the cluster of {}", others);
         else LOG.info("waiting until this node is added to {}: trijet node add {}@{}", others, self, own);
         var begun = new ClusterJoining(others, Optional.of(own).filter(_ -> asks), environment, lane);
         joining = begun;

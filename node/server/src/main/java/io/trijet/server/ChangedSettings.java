@@ -7,7 +7,7 @@ import io.trijet.shard.config.LiveSettings.Changes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a change of the cluster's settings means for the process: the broker follows it by itself.
+/// Applies changes of the cluster's settings to the process. The broker applies its own part separately.
 final class ChangedSettings {
     private static final Logger LOG = LoggerFactory.getLogger(ChangedSettings.class);
 

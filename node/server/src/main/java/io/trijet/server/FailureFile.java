@@ -12,11 +12,11 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The file `FAILED` in a data directory: the node's `LastFailure`, or blanks.
+/// The file `FAILED` in a data directory, which holds the node's `LastFailure` or only spaces.
 ///
-/// It is open, and as long as it will ever be, while the node runs: a full disk takes it, and so does a process that
-/// may open no more files. It is never forced, since only the process ends. A disk that does not give it keeps no node
-/// from starting. Any thread.
+/// It is kept open and at its full size while the node runs, so it can be written even if the disk is full or the
+/// process is out of file descriptors. It is never fsynced, since it only has to survive the process. An I/O error on
+/// it does not prevent a node from starting. Any thread.
 final class FailureFile implements AutoCloseable {
     static final String NAME = "FAILED";
     static final int BYTES = 1024;
@@ -36,7 +36,7 @@ final class FailureFile implements AutoCloseable {
             if (file.size() != BYTES) opened.replace("");
             return opened;
         } catch (IOException e) {
-            LOG.warn("if this node fails, its next run will not know why: {}", e.toString());
+            LOG.warn("cannot record failures of this node for its next start: {}", e.toString());
             return new FailureFile(Optional.empty());
         }
     }
@@ -45,7 +45,7 @@ final class FailureFile implements AutoCloseable {
         replace(failure.line());
     }
 
-    /// The node was stopped in order.
+    /// The node was shut down cleanly.
     void clear() {
         replace("");
     }
@@ -55,7 +55,7 @@ final class FailureFile implements AutoCloseable {
         try {
             put(file.get(), line);
         } catch (IOException e) {
-            LOG.warn("the next run will not know why this one ended: {}", e.toString());
+            LOG.warn("cannot record this failure for the next start: {}", e.toString());
         }
     }
 

@@ -23,9 +23,9 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Assembles a node's port for clients of version 5 (gRPC), if it is to have one.
+/// Assembles a node's port for version 5 (gRPC) clients, if one is configured.
 ///
-/// The thread that starts the node opens it; any thread may ask for it.
+/// The thread that starts the node opens it; any thread may get it.
 final class GrpcEntrance {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcEntrance.class);
 
@@ -65,7 +65,7 @@ final class GrpcEntrance {
         } catch (IOException e) {
             if (!address.isOptional()) throw new IOException("grpc-listen: " + e.getMessage(), e);
             LOG.warn(
-                    "clients of version 5 (gRPC) cannot connect: {}; set grpc-listen to a free port, or to none",
+                    "version 5 (gRPC) clients cannot connect: {}; set grpc-listen to a free port, or to none",
                     e.getMessage());
             return Optional.empty();
         }

@@ -13,9 +13,10 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// The last end of this node that nobody asked for: when, whether its disk was the cause, and why.
+/// The last unexpected exit of this node: its time, whether the disk caused it, and the reason.
 ///
-/// What a process counts as it dies is never scraped, so the next run tells it. `FailureFile` keeps it.
+/// Metrics that a process updates as it dies are never scraped, so the next run reports the failure. `FailureFile`
+/// stores it.
 public record LastFailure(Instant at, boolean isOfDisk, String reason) {
     private static final String DISK = "disk";
     private static final String OTHER = "other";
@@ -30,12 +31,12 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
 
     /// Of a process that left no reason. A node that fails notes one, unless its disk does not take it.
     static LastFailure ofExit(int code, Instant now) {
-        if (code == Exit.INTERNAL) return new LastFailure(now, true, "the disk did not take the reason either");
+        if (code == Exit.INTERNAL) return new LastFailure(now, true, "the reason could not be written to the disk either");
         return new LastFailure(now, false, "the process was killed or crashed, exit code " + code);
     }
 
-    /// The operating system refused to read or write, so the exception is the Java runtime's. Those of this program
-    /// say what it found out, as a log that went on differently.
+    /// If the operating system failed a read or write, the exception comes from the Java runtime. This program's
+    /// own exceptions report what it detected, such as a diverged log.
     private static boolean isOfDisk(Throwable root) {
         var trace = root.getStackTrace();
         boolean isOwn = trace.length > 0 && trace[0].getClassName().startsWith("io.trijet.");
@@ -77,9 +78,8 @@ public record LastFailure(Instant at, boolean isOfDisk, String reason) {
     /// For people, with what to do.
     String warning() {
         var remedy = isOfDisk
-                ? "look at the kernel's log, and replace the disk if it is the cause"
-                : "look at the node's log and the kernel's";
-        return "this node ended at " + at + " because " + (isOfDisk ? "its disk failed: " : "of a failure: ") + reason
-                + ". It runs again; " + remedy + ". This is said until the node is stopped in order";
+                ? "check the kernel log, and replace the disk if it is the cause"
+                : "check the node's log and the kernel log";
+        return "this node exited at " + at + " because " + (isOfDisk ? "its disk failed: " : "of a failure: ") + reason + ". It has restarted; " + remedy + ". This warning remains until the node is shut down cleanly";
     }
 }

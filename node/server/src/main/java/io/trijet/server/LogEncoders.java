@@ -12,9 +12,9 @@ import io.trijet.config.Keys;
 import io.trijet.config.LogFormat;
 import org.slf4j.LoggerFactory;
 
-/// Writes log events as lines of text or JSON, as the key `log-format` says.
+/// Writes log events as lines of text or JSON, according to the key `log-format`.
 ///
-/// Text on the console is as logback's file has it, which may be an operator's own.
+/// Text on the console is formatted by logback's configuration file, which an operator may replace.
 final class LogEncoders {
     private LogEncoders() {}
 

@@ -9,9 +9,9 @@ import io.trijet.config.Keys;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/// How much the process logs. Libraries that say too much have levels of their own in `logback.xml`.
+/// The log level of the process. Verbose libraries have their own levels in `logback.xml`.
 ///
-/// Where nothing sets the key `log-level`, the level is that of logback's file, which may be an operator's own.
+/// If the key `log-level` is not set, the level comes from logback's configuration file, which an operator may replace.
 final class LogLevel {
     private static final Optional<Level> OF_FILE = root().map(Logger::getLevel);
 

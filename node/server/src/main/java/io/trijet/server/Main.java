@@ -26,14 +26,13 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// The program of a node: `server`, `format`, `log`, `backup`, `restore`, `doctor`, `bundle`,
-/// `cert` and `config`.
+/// The main class of a node: `server`, `format`, `log`, `backup`, `restore`, `doctor`, `bundle`, `cert` and `config`.
 ///
-/// Ends with the exit codes of `Exit`. Refusals are printed on standard error; unexpected failures of a node are
-/// logged with their stack trace, those of other commands printed in a line.
+/// Exits with the codes of `Exit`. Expected errors are printed on standard error. Unexpected failures of a node are
+/// logged with their stack trace; those of other commands are printed as one line.
 @Command(
         name = "trijet",
-        description = "A node of Trijet, and the tools for its data directory.",
+        description = "Runs a Trijet node, and provides the tools for its data directory.",
         mixinStandardHelpOptions = true,
         subcommands = {
             ServerCommand.class,
@@ -109,10 +108,9 @@ public final class Main {
         if (e instanceof AccessDeniedException denied) {
             var user = System.getProperty("user.name");
             var directory = Path.of(denied.getFile()).toAbsolutePath().getParent();
-            return "user " + user + " may not open " + denied.getFile() + ": if it is a file of this node, run"
-                    + " 'chown -R " + user + ": " + directory + "' as root";
+            return "user " + user + " has no permission to open " + denied.getFile() + ": if the file belongs to this node, run 'chown -R " + user + ": " + directory + "' as root";
         }
-        if (e instanceof NoSuchFileException missing) return "there is no file " + missing.getFile();
+        if (e instanceof NoSuchFileException missing) return "file not found: " + missing.getFile();
         return String.valueOf(e.getMessage());
     }
 }

@@ -59,10 +59,10 @@ import org.slf4j.LoggerFactory;
 /// A node process: one `BrokerNode` with its event loops, files, sockets and HTTP server, started and stopped
 /// in the right order.
 ///
-/// At start, health checks are answered first, then members can connect, then the log is recovered, then
-/// clients are accepted. In mode `raft` clients are refused again while the node has no majority. At the end
-/// no new clients are accepted, appended messages are forced and answered, and only then the sockets close. If
-/// a lane fails the process ends at once, because its state is no longer trusted: the next start recovers.
+/// At startup, health checks are served first, then members can connect, then the log is recovered, then clients are
+/// accepted. In mode `raft` clients are rejected again while the node has no quorum. At shutdown no new clients are
+/// accepted, appended messages are fsynced and acknowledged, and only then are the sockets closed. If a lane fails the
+/// process exits at once, because its state can no longer be trusted; the next start recovers.
 public final class Node implements AutoCloseable {
     /// Longest time for a graceful stop.
     static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(4);
@@ -250,7 +250,7 @@ public final class Node implements AutoCloseable {
         try {
             return NodeTls.open(config.tls(), meter);
         } catch (IOException e) {
-            throw new ConfigException("TLS cannot be switched on: " + e.getMessage(), e);
+            throw new ConfigException("TLS cannot be enabled: " + e.getMessage(), e);
         }
     }
 
@@ -258,7 +258,7 @@ public final class Node implements AutoCloseable {
         return Optional.ofNullable(node.get()).flatMap(known -> known.beginning.waitsFor());
     }
 
-    /// Refuses clients as soon after a blocked loop as after a lost majority.
+    /// A blocked loop makes the node reject clients after the same delay as a lost quorum.
     private static BlockedLoopDetector detector(
             EventLoops loops, ServerConfig config, SystemClock clock, Listener listener) {
         var delays = config.node().settings().admission();
@@ -312,7 +312,7 @@ public final class Node implements AutoCloseable {
         serving = true;
         for (var shard : shards) registrations.start(recovered(), shard);
         addedNames.start(recovered().newShards(), new ForAddedNames());
-        listener.shortage().ifPresent(why -> LOG.warn("fewer clients are accepted than max-connections says: {}", why));
+        listener.shortage().ifPresent(why -> LOG.warn("the connection limit is below max-connections: {}", why));
         logStarted(known);
     }
 
@@ -374,8 +374,8 @@ public final class Node implements AutoCloseable {
         node.handle(frame, connection, shard);
     }
 
-    /// Stops gracefully: refuses new clients, and forces and answers appended messages. True if that was done
-    /// in time.
+    /// Shuts down gracefully: rejects new clients, and fsyncs and acknowledges appended messages. Returns true if
+    /// that completed in time.
     public boolean drain() {
         registrations.close();
         listener.stopAccepting();

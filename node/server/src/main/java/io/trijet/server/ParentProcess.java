@@ -21,10 +21,10 @@ import org.slf4j.LoggerFactory;
 /// The parent process of one node (`server --watchdog`): starts it as a child process, kills it if it hangs,
 /// and restarts it if it dies.
 ///
-/// The child writes to this process's output. A pipe connects them, to which nobody writes: if this process
-/// dies in any way, the pipe closes and the node stops. If this process is told to stop, it lets the node stop
-/// first and ends with its exit code. The main thread runs it; the watchdog's thread probes and kills; the
-/// shutdown hook ends it.
+/// The child writes to this process's output. The two are connected by a pipe that is never written to: if this process
+/// dies in any way, the pipe closes and the node stops. If this process is asked to stop, it waits for the node to stop
+/// and exits with the node's exit code. The main thread runs it; the watchdog's thread probes and kills; the shutdown
+/// hook ends it.
 final class ParentProcess implements Watchdog.Nodes {
     private static final Logger LOG = LoggerFactory.getLogger(ParentProcess.class);
     /// Longer than a node needs to drain.
@@ -40,7 +40,7 @@ final class ParentProcess implements Watchdog.Nodes {
     private volatile Optional<Process> child = Optional.empty();
     private volatile boolean isLeaving;
 
-    /// `command` starts the node; `data` is its data directory, `live` the page that tells whether it is alive.
+    /// `command` starts the node; `data` is its data directory, and `live` its liveness URL.
     ParentProcess(String name, List<String> command, Path data, URI live) {
         this.name = name;
         this.command = List.copyOf(command);
@@ -48,8 +48,8 @@ final class ParentProcess implements Watchdog.Nodes {
         this.live = live;
     }
 
-    /// Runs until the node has stopped by request, refuses its configuration, or dies too often. Returns its
-    /// exit code.
+    /// Runs until the node has stopped on request, has rejected its configuration, or has died too often. Returns
+    /// its exit code.
     int run() throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::leave, "leave"));
         var watchdog = Watchdog.start(this);
@@ -69,7 +69,7 @@ final class ParentProcess implements Watchdog.Nodes {
             // The shutdown hook ends this process.
             if (isLeaving) new CountDownLatch(1).await();
             if (hasLeft(code)) {
-                LOG.info("node stopped by request node={} exit={}", name, code);
+                LOG.info("node stopped on request node={} exit={}", name, code);
                 return code;
             }
             quickDeaths = RestartRule.isQuick(System.nanoTime() - began) ? quickDeaths + 1 : 0;
@@ -84,21 +84,22 @@ final class ParentProcess implements Watchdog.Nodes {
         }
     }
 
-    /// Tells the next run how the last one ended, which may not have been able to leave a word.
+    /// Passes the last run's exit code to the next run, because the last one may have been unable to record a
+    /// reason.
     private List<String> after(int code) {
         var line = new ArrayList<>(command);
         line.addAll(List.of(ProcessCommand.LAST_EXIT, Integer.toString(code)));
         return line;
     }
 
-    /// True if the node itself was told to stop, which does not count as dying.
+    /// True if the node itself was asked to stop, which does not count as a crash.
     private static boolean hasLeft(int code) {
         return code == Exit.DONE || code == Exit.INTERRUPTED || code == Exit.TERMINATED;
     }
 
     private void giveUp(int code, int quickDeaths) {
         if (RestartRule.isRefusal(code))
-            LOG.error("node refused its configuration or data, not restarting it node={} exit={}", name, code);
+            LOG.error("node rejected its configuration or data, not restarting it node={} exit={}", name, code);
         else LOG.error("node keeps dying, not restarting it node={} exit={} shortLives={}", name, code, quickDeaths);
     }
 
@@ -136,7 +137,7 @@ final class ParentProcess implements Watchdog.Nodes {
     public void kill(Watchdog.Watched hung) throws InterruptedException {
         var process = child.filter(one -> one.pid() == hung.pid() && !isLeaving);
         if (process.isEmpty()) return;
-        LOG.error("node does not answer, killing it node={} pid={}", name, hung.pid());
+        LOG.error("node is not responding, killing it node={} pid={}", name, hung.pid());
         process.get().destroyForcibly().waitFor(DIES_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
     }
 

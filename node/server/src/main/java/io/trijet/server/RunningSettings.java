@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// A configuration as `--print-config` shows it: if its node runs, with what was changed meanwhile.
+/// A configuration as `--print-config` shows it, including runtime changes if its node is running.
 final class RunningSettings {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -30,7 +30,7 @@ final class RunningSettings {
             // No node runs with it, and the values show why.
             return values.print();
         } catch (IOException e) {
-            return values.print() + "# without what was changed while the node runs: " + e.getMessage()
+            return values.print() + "# runtime changes are not included: " + e.getMessage()
                     + System.lineSeparator();
         }
     }

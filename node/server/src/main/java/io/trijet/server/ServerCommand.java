@@ -38,18 +38,10 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "Keys are set in the file, as TRIJET_KEY in the environment (dashes become underscores), or with -D;",
-            "a flag wins over the environment, the environment over the file. --list-keys explains them all; those marked",
-            "[while running] can be changed later with 'trijet config set', which wins over all of these.",
-            "Exit codes: 0 stopped cleanly, 70 failed, 78 configuration or data refused.",
+            "Set keys in the file, as TRIJET_KEY in the environment (dashes become underscores), or" + " with -D. A flag overrides the environment, which overrides the file. --list-keys" + " describes all keys; those marked [while running] can be changed later with 'trijet" + " config set', which overrides all of these.",
+            "Exit codes: 0 clean shutdown, 70 failure, 78 invalid configuration or data.",
             "",
-            "With --watchdog this process starts the node as its child, kills it when its event loop does not answer"
-                    + " for",
-            "about a second (once a minute at most), and starts it again when it dies: not after it was told to leave,"
-                    + " not",
-            "when it refuses its configuration or data, not after eight lives in a row shorter than 10 s. Then, and"
-                    + " when it is",
-            "told to leave itself, it ends with the node's exit code; when it is killed, the node leaves."
+            "With --watchdog this process runs the node as a child. It kills the node if its event" + " loop does not respond for about a second (at most once a minute), and restarts it if" + " it dies. It does not restart a node that was asked to stop, that rejects its" + " configuration or data, or that has run for less than 10 s eight times in a row. In" + " those cases, and when the watchdog itself is asked to stop, it exits with the node's" + " exit code. If the watchdog is killed, the node shuts down."
         })
 final class ServerCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
@@ -61,13 +53,13 @@ final class ServerCommand implements Callable<Integer> {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Configuration file (Java properties; RocketMQ's broker.conf keys where they mean the same).")
+            description = "Configuration file (Java properties; accepts the keys of RocketMQ's broker.conf that" + " have the same meaning).")
     private @Nullable Path file;
 
     @Option(names = "-D", paramLabel = "KEY=VALUE", description = "Sets one key.")
     private Map<String, String> flags = new LinkedHashMap<>();
 
-    @Option(names = "--print-config", description = "Prints every key's value and where it comes from, and exits.")
+    @Option(names = "--print-config", description = "Prints every key's value and its source, and exits.")
     private boolean printConfig;
 
     @Option(names = "--list-keys", description = "Prints every key with its default and meaning, and exits.")
@@ -81,7 +73,7 @@ final class ServerCommand implements Callable<Integer> {
 
     @Option(
             names = ProcessCommand.STOP_WITH_PARENT,
-            description = "Stops when standard input ends: the parent holds the pipe.")
+            description = "Stops when standard input is closed, for a parent process that holds the pipe.")
     private boolean stopWithParent;
 
     @Option(
@@ -93,7 +85,7 @@ final class ServerCommand implements Callable<Integer> {
             names = ProcessCommand.LAST_EXIT,
             hidden = true,
             paramLabel = "CODE",
-            description = "Exit code of the run before, which a watchdog saw end.")
+            description = "Exit code of the previous run, as observed by the watchdog.")
     private @Nullable Integer lastExit;
 
     @Override
@@ -131,7 +123,7 @@ final class ServerCommand implements Callable<Integer> {
     private Integer watch(Configuration values) throws ConfigException, IOException, InterruptedException {
         var http = values.get(Keys.HTTP_LISTEN);
         if (http.port() == 0)
-            throw new ConfigException("http-listen needs a port with --watchdog: it is where the node is probed");
+            throw new ConfigException("--watchdog needs a fixed port in http-listen, where it probes the node");
         if (stopWithParent) leaveWithParent();
         var live = NodeUrl.of(values.get(TlsKeys.HTTP), http.host(), http.port(), "/health/live");
         return new ParentProcess(values.get(Keys.NODE).name(), ProcessCommand.asChild(), values.get(Keys.DATA), live)
@@ -222,9 +214,9 @@ final class ServerCommand implements Callable<Integer> {
             try {
                 System.in.skipNBytes(Long.MAX_VALUE);
             } catch (IOException e) {
-                LOG.debug("standard input ended", e);
+                LOG.debug("standard input closed", e);
             }
-            LOG.info("parent process is gone, stopping");
+            LOG.info("parent process has exited, stopping");
             System.exit(Exit.DONE);
         });
     }

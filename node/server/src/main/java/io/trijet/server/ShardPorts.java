@@ -13,8 +13,8 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the ports at which clients reach the broker names after the first, and those of the VIP channel. Each is
-/// noted in the `addresses` that the process tells.
+/// Opens the client ports of the shards after the first, and those of the VIP channel. Each is added to the `addresses`
+/// that the process reports.
 final class ShardPorts {
     private static final Logger LOG = LoggerFactory.getLogger(ShardPorts.class);
 
@@ -58,11 +58,10 @@ final class ShardPorts {
         } catch (IOException e) {
             if (!address.isOptional())
                 throw new IOException(
-                        e.getMessage() + ": clients reach " + shard
-                                + " there; set group-ports to free ports, or to none",
+                        e.getMessage() + ": this is the client port of " + shard + "; set group-ports to free ports, or to none",
                         e);
             LOG.warn(
-                    "clients with a VIP channel cannot reach {}: {}; set vip-channel = false if nobody needs it",
+                    "clients that use the VIP channel cannot reach {}: {}; set vip-channel = false if no" + " client needs it",
                     shard,
                     e.getMessage());
         }

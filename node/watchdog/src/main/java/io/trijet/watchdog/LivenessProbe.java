@@ -11,8 +11,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Asks nodes on this machine whether their event loops answer: by the socket in the data directory, or over
-/// HTTP if there is none. Blocks the calling thread, at most for the given time. Any thread.
+/// Probes whether the event loops of nodes on this machine respond: through the socket in the data directory, or over
+/// HTTP if there is none. Blocks the calling thread for at most the given time. Any thread.
 public final class LivenessProbe implements AutoCloseable {
     private final HttpClient client = HttpClient.newBuilder()
             .connectTimeout(Duration.ofMillis(300))

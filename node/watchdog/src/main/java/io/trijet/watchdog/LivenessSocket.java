@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/// A Unix domain socket in a node's data directory that tells whether its event loop answers: one byte per
+/// A Unix domain socket in a node's data directory that reports whether its event loop responds: one byte per
 /// connection.
 ///
 /// Only the node's own user can connect to it, so other users cannot block a watchdog's probe. Each connection

@@ -9,8 +9,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// Accepts every certificate. A watchdog asks its own node on the same machine whether it lives, and must not kill it
-/// because its certificate has expired.
+/// A trust manager that accepts every certificate. A watchdog probes its own node on the same machine, and must not
+/// kill it because its certificate has expired.
 final class OwnNodes extends X509ExtendedTrustManager {
     static SSLContext context() {
         try {

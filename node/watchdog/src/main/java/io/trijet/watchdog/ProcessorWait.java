@@ -9,11 +9,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// Tells a node that is starved of CPU from one that hangs. The kernel counts for each thread how long it was
-/// ready to run without a processor (`/proc/PID/task/TID/schedstat`), because of other processes or a CPU
-/// quota. A stopped or deadlocked process does not wait for a processor.
+/// Distinguishes a node that is starved of CPU from one that hangs. The kernel counts how long each thread was runnable
+/// without a CPU (`/proc/PID/task/TID/schedstat`), because of other processes or a CPU quota. A stopped or deadlocked
+/// process does not wait for a CPU.
 ///
-/// Where the kernel does not count this, no node is taken for starved. Not thread-safe.
+/// Where the kernel does not count this, no node is considered starved. Not thread-safe.
 final class ProcessorWait {
     private final Path processes;
     private final Map<String, Seen> seen = new HashMap<>();

@@ -4,10 +4,10 @@ package io.trijet.watchdog;
 import java.time.Duration;
 import java.util.Set;
 
-/// Decides whether and when a node that died is started again. Pure.
+/// Decides whether and when a node that died is restarted. Pure.
 ///
-/// Usually at once, because until then its clients have one node less. The delay grows if a node dies
-/// repeatedly right after its start; in the end it is left to an operator.
+/// Usually it is restarted at once, because its clients have one node fewer until then. The backoff grows if a node
+/// dies repeatedly right after its start; eventually it is left to an operator.
 public final class RestartRule {
     /// Exit codes above are this and the number of the signal that ended the process.
     public static final int ENDED_BY_SIGNAL = 128;
@@ -16,8 +16,7 @@ public final class RestartRule {
     private static final Duration QUICK = Duration.ofSeconds(10);
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofSeconds(10);
-    /// Exit codes of a node that refuses its arguments, configuration or data. Another start would end the
-    /// same way.
+    /// Exit codes of a node that rejects its arguments, configuration or data. A restart would fail the same way.
     private static final Set<Integer> REFUSED = Set.of(2, 64, 77, 78);
 
     private RestartRule() {}
@@ -27,7 +26,7 @@ public final class RestartRule {
         return livedNanos < QUICK.toNanos();
     }
 
-    /// True if the node refused its arguments, configuration or data.
+    /// True if the node rejected its arguments, configuration or data.
     public static boolean isRefusal(int exitCode) {
         return REFUSED.contains(exitCode);
     }

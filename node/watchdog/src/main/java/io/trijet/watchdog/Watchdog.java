@@ -13,11 +13,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// Kills hung nodes: probes each node on this machine and kills one whose event loop does not answer any more,
-/// within about a second. The connections of a dead node close, so that clients and members notice; those of a
-/// hung one stay open.
+/// Probes each node on this machine and, within about a second, kills one whose event loop no longer responds. The
+/// connections of a dead node close, so clients and members notice; those of a hung node stay open.
 ///
-/// Runs on one thread of its own, which alone uses the rule.
+/// Runs on one dedicated thread, the only one that uses the rule.
 public final class Watchdog implements AutoCloseable {
     static final Duration INTERVAL = Duration.ofMillis(300);
     private static final Duration LATE = INTERVAL.dividedBy(2);

@@ -6,12 +6,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// Decides when a node that does not answer counts as hung and must be killed. Gets every probe in time order
-/// and has no side effects. Not thread-safe.
+/// Decides when an unresponsive node counts as hung and must be killed. Receives every probe in time order and has no
+/// side effects. Not thread-safe.
 ///
-/// Probes count for nothing if the watchdog itself was late, because whatever delayed it may have delayed the
-/// nodes, or if no node answers it. Nodes that have just started, and those that wait for a processor, get
-/// more time. Since the decision can still be wrong, no more nodes are killed than a cluster can bear.
+/// Probes are ignored if the watchdog itself was late, because whatever delayed it may have delayed the nodes, or if no
+/// node responds. Nodes that have just started or are waiting for a CPU get more time. Since the decision can still be
+/// wrong, no more nodes are killed than a cluster can tolerate.
 public final class WatchdogRule {
     private final Limits limits;
     private final Map<String, Known> nodes = new HashMap<>();

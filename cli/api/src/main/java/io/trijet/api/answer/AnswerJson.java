@@ -8,8 +8,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes answers as JSON, their fields in the order of the record, and reads them again. What an older server does
-/// not tell is empty, 0 or false; what a newer one tells besides is passed over.
+/// Writes responses as JSON, with the fields in the order of the record, and reads them back. Fields that an older
+/// server omits are empty, 0 or false; extra fields from a newer server are ignored.
 public final class AnswerJson {
     public static final JsonMapper MAPPER = JsonMapper.builder()
             .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
@@ -23,7 +23,7 @@ public final class AnswerJson {
         return MAPPER.writeValueAsString(answer);
     }
 
-    /// What is no such answer tells nothing.
+    /// JSON that is not such a response reads as one with all fields omitted.
     public static <T> T read(JsonNode answer, Class<T> type) {
         try {
             return MAPPER.treeToValue(answer, type);

@@ -3,7 +3,7 @@ package io.trijet.api.answer;
 
 import java.util.List;
 
-/// The broker names of the cluster: the answer of `GET /v1/broker-names`.
+/// The broker names of the cluster: the response of `GET /v1/broker-names`.
 public record BrokerNames(List<BrokerName> brokerNames) {
     public BrokerNames {
         brokerNames = List.copyOf(brokerNames);

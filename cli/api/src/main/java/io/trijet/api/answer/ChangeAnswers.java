@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.api.answer;
 
-/// What became of a change that a node was asked for by POST.
+/// The results of changes requested from a node by POST.
 public final class ChangeAnswers {
     private ChangeAnswers() {}
 
@@ -16,6 +16,6 @@ public final class ChangeAnswers {
 
     public record ClockResult(boolean confirmed) {}
 
-    /// A copy of a dead letter: in which topic and broker name, and whether it is safe there.
+    /// A redriven dead letter: its topic and broker name, and whether it is safe there.
     public record LetterCopy(String topic, String group, boolean isSafe) {}
 }

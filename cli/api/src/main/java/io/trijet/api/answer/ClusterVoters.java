@@ -3,9 +3,9 @@ package io.trijet.api.answer;
 
 import java.util.List;
 
-/// Which nodes vote: the answer of `GET /v1/voters`. `wanted` are those that are to vote, `members` all that the
-/// cluster has, and `copies` is how many keep each group but the first; 0 if all do. `racks` has the nodes whose
-/// rack was told. `warnings` say why a change that is under way may not end.
+/// The voters: the response of `GET /v1/voters`. `wanted` are the target voters, `members` all nodes of the cluster,
+/// and `copies` the replication factor of each shard except the first, or 0 if all nodes hold a replica. `racks` has
+/// the nodes whose rack is known. `warnings` say why a change in progress may not complete.
 public record ClusterVoters(
         List<String> wanted,
         List<String> members,

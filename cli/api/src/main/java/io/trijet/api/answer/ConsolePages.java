@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Members, topics and consumer groups as the console shows them: answers below `/v1/console`.
+/// Members, topics and consumer groups as the console shows them: the responses under `/v1/console`.
 public final class ConsolePages {
     private ConsolePages() {}
 
@@ -33,7 +33,7 @@ public final class ConsolePages {
     /// A consumer group that is not paused, and has not moved in a queue for so long although messages wait there.
     public record StuckGroup(String consumer, long standsMillis) {}
 
-    /// What nobody told of a member is empty.
+    /// Values that nobody reported for a member are empty.
     public record Member(
             String node,
             boolean answers,
@@ -71,8 +71,8 @@ public final class ConsolePages {
 
     public record TopicConsumer(String consumer, long lag) {}
 
-    /// A part of those that had traffic over the last day; `count` is how many there are. `missing` are the nodes
-    /// that did not tell what they counted.
+    /// One page of the entries that had traffic in the last day; `count` is the total. `missing` are the nodes that
+    /// did not report their counts.
     public record TrafficList(int count, List<TrafficRow> rows, List<String> missing) {}
 
     public record TrafficRow(String name, long messages, long bytes) {}

@@ -3,10 +3,10 @@ package io.trijet.api.answer;
 
 import java.util.List;
 
-/// What a change of settings would delete: the answer of `POST /v1/config/preview`.
+/// What a change of settings would delete: the response of `POST /v1/config/preview`.
 ///
-/// `shortened` are the cluster's values that would become smaller. `brokerNames` are all of the cluster, and `counts`
-/// has those of which this node keeps a replica; it is empty if nothing is shortened.
+/// `shortened` are the cluster's values that would decrease. `brokerNames` are all broker names of the cluster, and
+/// `counts` covers those of which this node has a replica; it is empty if nothing is shortened.
 public record DeletionPreview(List<Shortened> shortened, List<String> brokerNames, List<Count> counts) {
     public DeletionPreview {
         shortened = List.copyOf(shortened);

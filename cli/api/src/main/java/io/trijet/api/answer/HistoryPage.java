@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// What happened, as one node has recorded it for the whole cluster: the answer of `GET /v1/console/history`. A sample
-/// stands for `stepMillis`; there is none for a time at which the node did not run. The newest events come first.
+/// The history of the whole cluster as one node recorded it: the response of `GET /v1/console/history`. A sample covers
+/// `stepMillis`; there are none for times when the node was not running. The newest events come first.
 public record HistoryPage(
         String node,
         long fromMillis,

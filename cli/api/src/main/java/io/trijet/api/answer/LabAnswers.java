@@ -5,7 +5,7 @@ import io.trijet.api.answer.ChangeAnswers.Promotion;
 import java.util.List;
 import java.util.Optional;
 
-/// Answers of the lab that programs outside of it read.
+/// Responses of the lab that other programs read.
 public final class LabAnswers {
     private LabAnswers() {}
 

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/// What a node tells of its logs, for backups and comparisons: the answers below `/v1/log` and `/v1/backup`.
+/// What a node reports about its logs, for backups and comparisons: the responses under `/v1/log` and `/v1/backup`.
 public final class LogAnswers {
     private LogAnswers() {}
 

@@ -5,8 +5,8 @@ import io.trijet.protocol.name.Names;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// What became of a message in a consumer group: `before` are messages that the group reads first; 0 once it got this
-/// one. Only if it is `known` how far the group is do the others count.
+/// The delivery state of a message in a consumer group. `before` is the number of messages that the group will read
+/// first; 0 once it has received this one. The other fields are meaningful only if the group's offset is `known`.
 public record MessageDelivery(
         String consumer, boolean known, boolean delivered, long before, int failed, boolean deadLetter) {
     /// Finds the messages of a topic that have this id or key.
@@ -18,7 +18,7 @@ public record MessageDelivery(
     /// do not have it or do not answer.
     public record Trace(List<String> replicas, List<String> others, List<MessageDelivery> consumers) {}
 
-    /// `next` is the offset from which the group goes on in the message's queue; empty if nobody tells.
+    /// `next` is the group's next offset in the message's queue; empty if unknown.
     public static MessageDelivery of(String consumer, OptionalLong next, MessagePage.FoundMessage message) {
         if (next.isEmpty()) return new MessageDelivery(consumer, false, false, 0, 0, false);
         boolean isDelivered = next.getAsLong() > message.offset();
@@ -65,9 +65,9 @@ public record MessageDelivery(
 
     /// For people.
     public String describe() {
-        if (!known) return "not known: a broker name does not answer";
-        if (!delivered) return "not yet, " + before + " before it";
-        if (deadLetter) return "given up, a dead letter";
+        if (!known) return "unknown: a broker name is not responding";
+        if (!delivered) return "not yet, " + before + " ahead of it";
+        if (deadLetter) return "dead-lettered";
         return failed == 0 ? "delivered" : "delivered, failed " + failed + " times";
     }
 }

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Messages as the console shows them: the answer of `GET /v1/console/messages` and `dead-letters`. `next` is where
+/// Messages as the console shows them: the response of `GET /v1/console/messages` and `dead-letters`. `next` is where
 /// the next page begins, if there is one.
 public record MessagePage(List<ListedMessage> messages, Optional<String> next) {
-    /// Only dead letters have `sentAgainAtMillis`: the times at which they were sent again.
+    /// Only dead letters have `sentAgainAtMillis`: the times at which they were redriven.
     public record ListedMessage(
             @JsonUnwrapped FoundMessage message,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<Long>> sentAgainAtMillis) {}

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/// Account that a node gives of itself and its broker names: the answer of `GET /v1/replication`. `unready` says
-/// why clients should not go there, `refusals` what it does not take all the same, and `warnings` what an operator
-/// should look at. Nodes before feature level 4 tell no `zones`.
+/// A node's report on itself and its broker names: the response of `GET /v1/replication`. `unready` says why clients
+/// should not be sent there, `refusals` what it rejects even so, and `warnings` what needs an operator's attention.
+/// Nodes below feature level 4 report no `zones`.
 public record NodeAccount(
         String doors,
         Optional<String> shutBecause,
@@ -24,7 +24,7 @@ public record NodeAccount(
         int newestFeatureLevel,
         List<GroupAccount> groups,
         Optional<ZoneAccount> zones) {
-    /// Nodes of version 0.1.0 do not tell their levels: they know the first.
+    /// Nodes of version 0.1.0 do not report their feature levels: they support only the first.
     public NodeAccount {
         featureLevel = Math.max(1, featureLevel);
         newestFeatureLevel = Math.max(1, newestFeatureLevel);

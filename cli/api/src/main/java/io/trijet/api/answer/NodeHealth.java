@@ -3,7 +3,7 @@ package io.trijet.api.answer;
 
 import java.util.List;
 
-/// Health of a node: the answers below `/health`.
+/// The health of a node: the responses under `/health`.
 public final class NodeHealth {
     private NodeHealth() {}
 

@@ -3,7 +3,7 @@ package io.trijet.api.answer;
 
 import java.util.List;
 
-/// A node's configuration as it is now: the answer of `GET /v1/config`.
+/// A node's current configuration: the response of `GET /v1/config`.
 public record NodeSettings(String node, List<Setting> settings) {
     /// The source of a value that nobody set.
     public static final String DEFAULT = "default";

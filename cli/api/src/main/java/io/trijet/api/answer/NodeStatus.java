@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/// Status of a node: the answer of `GET /v1/node`.
+/// The status of a node: the response of `GET /v1/node`.
 public record NodeStatus(
         String node,
         String cluster,

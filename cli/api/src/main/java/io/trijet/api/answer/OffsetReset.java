@@ -3,7 +3,7 @@ package io.trijet.api.answer;
 
 import java.util.List;
 
-/// Where a reset puts a consumer group, queue by queue: the answer of `POST /v1/console/reset-preview`.
+/// The target offsets of a consumer group reset, by queue: the response of `POST /v1/console/reset-preview`.
 public record OffsetReset(String consumer, List<QueueReset> queues) {
     /// `group` is the broker name. The group's lag there falls by `skipped`, or grows by `repeated`.
     public record QueueReset(String topic, String group, int queue, long from, long to, long skipped, long repeated) {}

@@ -3,7 +3,8 @@ package io.trijet.api.answer;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 
-/// A refusal as in RFC 9457, with a hint what to do. `tokenFile` has the token that the caller needs.
+/// An error response as in RFC 9457, with a hint on what to do. `tokenFile` is the file with the token that the caller
+/// needs.
 public record ProblemDetails(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String type,
         String title,

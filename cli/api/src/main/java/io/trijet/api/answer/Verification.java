@@ -3,12 +3,12 @@ package io.trijet.api.answer;
 
 import java.util.List;
 
-/// The verdict over all live replicas: the answer of the lab's `POST /v1/verify`.
+/// The verdict on all live replicas: the response of the lab's `POST /v1/verify`.
 ///
-/// `found`, `lost`, `duplicated` and `outOfOrder` are those of the replica `judgedBy`, which speaks for the
-/// cluster: the leader's, or, while nobody leads, of the one that holds most. `notYetServed` are those that its log
-/// has and that it cannot serve before somebody leads: not lost, and not there for a consumer either; `whatToDo`
-/// says so. `ok` demands that *every* live replica is clean and all are identical.
+/// `found`, `lost`, `duplicated` and `outOfOrder` are those of the replica `judgedBy`, which represents the cluster:
+/// the leader's or, without a leader, the one that holds the most. `notYetServed` are messages in its log that it
+/// cannot serve until there is a leader: they are not lost, but not available to consumers either, which `whatToDo`
+/// explains. `ok` requires that *every* live replica is clean and all are identical.
 public record Verification(
         long acknowledged,
         long found,
@@ -21,9 +21,9 @@ public record Verification(
         String whatToDo,
         String judgedBy,
         List<ReplicaCounts> replicas) {
-    /// Counts of one replica. `notYetServed`: in the replica's log, but without a leader it cannot know that it may
-    /// serve it; such a message is neither found nor lost. `misplaced`: found, but not where the producer was told.
-    /// `reusedOffsets`: another message stands where an acknowledged one was.
+    /// The counts of one replica. `notYetServed`: in the replica's log, but without a leader it cannot know that it
+    /// may serve the message, which is then neither found nor lost. `misplaced`: found, but not where the
+    /// acknowledgement said. `reusedOffsets`: another message has the offset of an acknowledged one.
     public record ReplicaCounts(
             String node,
             long read,

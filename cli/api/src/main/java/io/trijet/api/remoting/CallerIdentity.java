@@ -10,7 +10,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/// Identity that a program presents to brokers and name servers: its user, if any, and whether it speaks TLS.
+/// The identity that a program presents to brokers and name servers: its user, if any, and whether it uses TLS.
 public final class CallerIdentity {
     /// Nobody, in plain text.
     public static final CallerIdentity ANONYMOUS = new CallerIdentity(Optional.empty(), Optional.empty(), "");
@@ -30,7 +30,7 @@ public final class CallerIdentity {
 
     /// What may be wrong when the other side closes the connection; empty if nothing is known.
     String suspicion() {
-        return tls.isPresent() || tlsHint.isEmpty() ? "" : "; if it speaks TLS only, " + tlsHint;
+        return tls.isPresent() || tlsHint.isEmpty() ? "" : "; if it requires TLS, " + tlsHint;
     }
 
     Frame sign(Frame request) {

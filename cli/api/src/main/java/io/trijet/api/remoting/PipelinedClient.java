@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/// One connection to a broker or name server with many requests under way. Any thread, and no call blocks: one virtual
+/// One connection to a broker or name server with many requests in flight. Any thread, and no call blocks: one virtual
 /// thread connects and reads, another writes.
 public final class PipelinedClient implements Closeable {
     private static final int CONNECT_MILLIS = 5_000;
@@ -45,7 +45,7 @@ public final class PipelinedClient implements Closeable {
         return client;
     }
 
-    /// False once it has ended, or the node has told its clients to connect again.
+    /// False once it has closed, or the node has asked its clients to reconnect.
     public synchronized boolean isUsable() {
         return ended.isEmpty() && !isRetired;
     }

@@ -23,7 +23,7 @@ import java.net.Socket;
 import java.nio.ByteOrder;
 import java.time.Duration;
 
-/// One connection to a broker or name server that asks one thing at a time and waits for the answer. Owned by one
+/// One connection to a broker or name server that sends one request at a time and waits for the response. Owned by one
 /// thread.
 public final class RemotingClient implements Closeable {
     /// Small, for thousands may be open; what is larger is read past it.
@@ -101,7 +101,7 @@ public final class RemotingClient implements Closeable {
         } catch (EOFException e) {
             throw new IOException("it closed the connection" + caller.suspicion(), e);
         } catch (MalformedFrameException e) {
-            throw new IOException(address + " sent what is no frame: " + e.getMessage(), e);
+            throw new IOException(address + " sent an invalid frame: " + e.getMessage(), e);
         }
     }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// A blocking client of RocketMQ's remoting protocol, for programs that ask one thing at a time.
-/// Start with `RemotingClient`; `CallerIdentity` signs its requests. Knows no HTTP.
+/// A blocking client for RocketMQ's remoting protocol, for programs that send one request at a time. Start with
+/// `RemotingClient`; `CallerIdentity` signs its requests. Independent of HTTP.
 @NullMarked
 package io.trijet.api.remoting;
 

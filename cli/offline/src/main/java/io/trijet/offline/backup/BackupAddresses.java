@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the nodes that `trijet backup` reads if no `--url` names them, in the order of the other commands. An address
-/// in the environment is followed or rejected: a backup of another cluster would look like a success.
+/// Finds the nodes that `trijet backup` reads if there is no `--url`, in the same order as the other commands. An
+/// address in the environment is used or rejected, never ignored: a backup of another cluster would look like a
+/// success.
 final class BackupAddresses {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
@@ -37,8 +38,7 @@ final class BackupAddresses {
                 urls.size() == 1 ? nodesOfLab(urls.getFirst()).orElse(urls) : urls;
             case ClusterAddress.ConfigFile(var path) -> find(Optional.of(path));
             case ClusterAddress.NameServers(var addresses) ->
-                throw new ConfigException("a backup reads the nodes' HTTP, and " + addresses
-                        + " names name servers: give --cluster http://HOST:8071, or a configuration file");
+                throw new ConfigException("a backup uses the nodes' HTTP API, but " + addresses + " specifies name servers: use --cluster http://HOST:8071, or a configuration file");
         };
     }
 
@@ -53,8 +53,7 @@ final class BackupAddresses {
         var nameServers = variable("NAMESRV_ADDR");
         if (nameServers.isPresent() && localNodes.stream().noneMatch(node -> isAmong(node, nameServers.get())))
             throw new ConfigException(
-                    "NAMESRV_ADDR is " + nameServers.get()
-                            + ", and no node of this machine answers for that: name the nodes to back up with --url http://HOST:8071, or with -c");
+                    "NAMESRV_ADDR is " + nameServers.get() + ", which no node on this machine serves: specify the nodes to back up with --url" + " http://HOST:8071, or with -c");
         return localNodes;
     }
 

@@ -29,14 +29,12 @@ import picocli.CommandLine.Spec;
 /// `trijet backup`: copies a running cluster to a directory.
 @Command(
         name = "backup",
-        header = "Copy a running cluster to a directory",
+        header = "Back up a running cluster to a directory",
         mixinStandardHelpOptions = true,
         description = {
-            "Copies a running cluster to a directory: messages, topics, groups and offsets.",
-            "A directory that has an earlier backup of it, or an interrupted one, gets what it lacks. 'trijet restore'"
-                    + " makes a new cluster from it.",
-            "Exit code 0: the backup is whole. 75: it is not, and the same command goes on; the one before still"
-                    + " counts."
+            "Backs up a running cluster to a directory: messages, topics, consumer groups and" + " offsets.",
+            "If the directory has an earlier or interrupted backup of the cluster, only what is" + " missing is copied. 'trijet restore' creates a new cluster from a backup.",
+            "Exit code 0: the backup is complete. 75: it is incomplete; run the same command to" + " resume. The previous backup remains valid."
         })
 public final class BackupCommand implements Callable<Integer> {
     private static final int DONE = 0;
@@ -50,7 +48,7 @@ public final class BackupCommand implements Callable<Integer> {
     @Spec
     private CommandSpec command = CommandSpec.create();
 
-    @Parameters(paramLabel = "DIR", description = "Where the backup is, or will be.")
+    @Parameters(paramLabel = "DIR", description = "The backup directory, new or existing.")
     private Path directory = Path.of("");
 
     @Option(
@@ -63,36 +61,34 @@ public final class BackupCommand implements Callable<Integer> {
             names = "--url",
             paramLabel = "URL",
             split = ",",
-            description = "HTTP of the nodes; while one is away the others are asked"
-                    + " (default: as -c or TRIJET_URL says, or http://127.0.0.1:8071 to 8073)")
+            description = "HTTP URLs of the nodes; if one is unreachable the others are used (default: from -c or" + " TRIJET_URL, or http://127.0.0.1:8071 to 8073)")
     private List<String> urls = List.of();
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
             description =
-                    "Configuration of this machine's node: where the nodes are, and whether they speak https (default:"
-                            + " /etc/trijet/trijet.conf, if it is there).")
+                    "Configuration of this machine's node, for the nodes' addresses and whether they use" + " https (default: /etc/trijet/trijet.conf, if it exists).")
     private Optional<Path> file = Optional.empty();
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
             split = ",",
-            description = "Copy of the file http-token in the data directory of a node on another machine.")
+            description = "Copy of the file http-token from the data directory of a node on another machine.")
     private List<Path> tokenFiles = List.of();
 
     @Option(
             names = "--patience",
             paramLabel = "TIME",
             defaultValue = "60s",
-            description = "How long to wait for a node that can go on (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for a node from which the backup can continue (default:" + " ${DEFAULT-VALUE}).")
     private String wait = "60s";
 
     @Option(
             names = "--without-leader",
             description =
-                    "Copy what the nodes have even if a broker name has no leader. The backup may then lack acknowledged messages.")
+                    "Back up what the nodes have even if a broker name has no leader. The backup may then" + " lack acknowledged messages.")
     private boolean isLeaderless;
 
     @Override
@@ -111,15 +107,14 @@ public final class BackupCommand implements Callable<Integer> {
             try (var disk = FileDisk.at(directory)) {
                 var bar = new ProgressLine(System.err);
                 var manifest = new BackupRun(source, disk, thread, bar).run(Instant.now());
-                System.out.println("backup of cluster " + manifest.cluster() + " is whole: " + directory + ", "
-                        + manifest.shards().size() + " broker names, " + bar.copied() + " new");
+                System.out.println("backup of cluster " + manifest.cluster() + " is complete: " + directory + ", " + manifest.shards().size() + " broker names, " + bar.copied() + " new");
                 return DONE;
             }
         } catch (BackupRejectedException e) {
             throw new ConfigException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             tell(String.valueOf(e.getMessage()));
-            System.err.println("trijet: the backup is not whole; the same command goes on where this one ended");
+            System.err.println("trijet: the backup is incomplete; run the same command to resume it");
             return TRY_AGAIN;
         } finally {
             nodes.forEach(NodeHttp::close);
@@ -130,10 +125,10 @@ public final class BackupCommand implements Callable<Integer> {
         for (var url : urls)
             if (!url.matches("https?://.+"))
                 throw new ParameterException(
-                        command.commandLine(), "--url '" + url + "' is no URL: write http://HOST:8071");
+                        command.commandLine(), "--url '" + url + "' is not a valid URL: use http://HOST:8071");
         if (cluster.isEmpty()) return urls.isEmpty() ? addresses.find(file) : urls;
         if (!urls.isEmpty() || file.isPresent())
-            throw new ParameterException(command.commandLine(), "give either --cluster, or --url or -c");
+            throw new ParameterException(command.commandLine(), "--cluster cannot be combined with --url or -c");
         return addresses.of(option("--cluster", cluster.get(), ClusterAddress::parse));
     }
 

@@ -7,8 +7,8 @@ import java.io.PrintStream;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Shows a person how far a copy is: a bar for each shard, drawn again and again where there is a terminal, else
-/// once.
+/// Shows the progress of a backup or restore: a bar for each shard, redrawn continuously on a terminal and otherwise
+/// printed once.
 final class ProgressLine implements BackupProgress {
     private static final int BAR_CHARS = 30;
     private static final double MIB = 1 << 20;

@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A whole backup in a directory, for whoever makes new nodes from it. Nothing in the directory is changed.
+/// A complete backup in a directory, from which new nodes are created. The directory is not modified.
 public final class StoredBackup implements AutoCloseable {
     private final Disk disk;
     private final BackupManifest manifest;
@@ -26,7 +26,7 @@ public final class StoredBackup implements AutoCloseable {
     }
 
     public static StoredBackup open(Path directory) throws ConfigException, IOException {
-        if (!Files.isDirectory(directory)) throw new ConfigException("there is no directory " + directory);
+        if (!Files.isDirectory(directory)) throw new ConfigException("directory not found: " + directory);
         var disk = FileDisk.readOnly(directory);
         return new StoredBackup(disk, Restore.manifestOf(disk));
     }
@@ -36,7 +36,7 @@ public final class StoredBackup implements AutoCloseable {
         return "backup of cluster " + manifest.cluster() + " from " + manifest.takenAt();
     }
 
-    /// Equal for copies of this backup, and for no other.
+    /// Identifies this backup: equal for its copies, and different for every other backup.
     public String fingerprint() {
         return manifest.fingerprint();
     }

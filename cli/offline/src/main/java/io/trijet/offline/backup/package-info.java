@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The command `trijet backup`, and a backup as `trijet restore` reads it: HTTP, real files and progress for what
-/// `broker.backup` decides.
+/// The command `trijet backup`, and a backup as `trijet restore` reads it. Provides HTTP, real files and progress
+/// output for the logic in `broker.backup`.
 @NullMarked
 package io.trijet.offline.backup;
 

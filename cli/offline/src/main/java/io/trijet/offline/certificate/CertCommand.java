@@ -8,6 +8,6 @@ import picocli.CommandLine.Command;
         name = "cert",
         header = "Issue and show certificates for TLS",
         mixinStandardHelpOptions = true,
-        description = "Issues certificates for TLS, and shows them.",
+        description = "Issues and shows certificates for TLS.",
         subcommands = {CertCreateCommand.class, CertShowCommand.class})
 public final class CertCommand {}

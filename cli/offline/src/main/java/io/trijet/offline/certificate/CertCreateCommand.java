@@ -20,10 +20,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Issues a certificate for a node or a client.",
-            "A node's has the hosts and addresses at which clients reach it. The first call also creates the"
-                    + " issuer: its key stays in the directory, which belongs on no server. Its certificate, ca.pem, is"
-                    + " what clients trust, and nodes that check clients (tls-trust).",
-            "Companies with an issuer of their own take their certificates from there."
+            "A node's certificate lists the host names and addresses at which clients reach it. The" + " first call also creates a certificate authority (CA). Its key stays in the directory," + " which should not be on any server. Its certificate, ca.pem, is what clients trust, as" + " do nodes that verify clients (tls-trust).",
+            "If your organization has its own CA, get the certificates from there instead."
         })
 final class CertCreateCommand implements Callable<Integer> {
     private static final int MOST_DAYS = 3_650;
@@ -31,7 +29,7 @@ final class CertCreateCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "NAME", description = "The node's or client's name; the files are called after it.")
+    @Parameters(paramLabel = "NAME", description = "The name of the node or client; the files are named after it.")
     private String name = "";
 
     @Option(
@@ -41,30 +39,30 @@ final class CertCreateCommand implements Callable<Integer> {
             description = "Host names and addresses that clients use for this node, separated by commas.")
     private List<String> hosts = new ArrayList<>();
 
-    @Option(names = "--days", defaultValue = "365", description = "How long it is valid (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--days", defaultValue = "365", description = "Validity in days (default: ${DEFAULT-VALUE}).")
     private int days;
 
     @Option(
             names = "--directory",
             defaultValue = "certificates",
             paramLabel = "DIR",
-            description = "Where the issuer's key lies and the files go (default: ${DEFAULT-VALUE}).")
+            description = "Directory for the CA's key and the new files (default: ${DEFAULT-VALUE}).")
     private Path directory = Path.of("certificates");
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!name.matches("[A-Za-z0-9_.-]{1,64}") || name.equals("ca"))
-            throw refused("NAME is 1 to 64 letters, digits, dots, dashes or underscores, and not 'ca'");
+            throw refused("NAME must be 1 to 64 letters, digits, dots, dashes or underscores, and not 'ca'");
         if (days < 1 || days > MOST_DAYS) throw refused("--days is 1 to " + MOST_DAYS);
         for (var host : hosts)
             if (!host.matches("[A-Za-z0-9.:*-]+"))
-                throw refused("--host has '" + host + "', which is no host or address");
+                throw refused("--host '" + host + "' is not a valid host name or address");
         var issued = Issuer.in(directory).issue(name, hosts, days);
         System.out.println("certificate  " + issued.certificate());
         System.out.println("private key  " + issued.key() + " (keep it secret)");
-        System.out.println("issuer       " + directory.resolve(Issuer.CERTIFICATE) + " (for those who check it)");
+        System.out.println("issuer       " + directory.resolve(Issuer.CERTIFICATE) + " (for peers that verify the certificate)");
         if (!hosts.isEmpty())
-            System.out.println("In the node's configuration: tls-certificate and tls-key name the first two.");
+            System.out.println("In the node's configuration, set tls-certificate and tls-key to the first two files.");
         return 0;
     }
 

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// `trijet cert show`: what a certificate says, and how long it is valid.
+/// `trijet cert show`: prints the contents and the validity period of certificates.
 @Command(
         name = "show",
         mixinStandardHelpOptions = true,
-        description = "Shows the certificates in a PEM file. Exit code 1: one of them is not valid now.")
+        description = "Shows the certificates in a PEM file. Exit code 1: one of them is not currently valid.")
 final class CertShowCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "A PEM file with certificates.")
     private Path file = Path.of("");

@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
         name = "format",
         header = "Prepare the data directory of a new node",
         description =
-                "Formats the data directory of a new node. On several machines: run it on each, with the same members, and"
-                        + " start them all; they form the cluster. A lost disk is replaced in the same way.",
+                "Formats the data directory of a new node. For a cluster on several machines, run it on" + " each with the same members, then start all nodes; they form the cluster. Use the same" + " procedure to replace a lost disk.",
         mixinStandardHelpOptions = true)
 public final class FormatCommand implements Callable<Integer> {
     private static final int CLUSTER_ID_BYTES = 8;
@@ -48,7 +47,7 @@ public final class FormatCommand implements Callable<Integer> {
     @Option(
             names = "--cluster-id",
             paramLabel = "ID",
-            description = "Same as -D cluster-id=ID; found automatically if absent.")
+            description = "Same as -D cluster-id=ID; determined automatically if omitted.")
     private @Nullable String clusterId;
 
     @Option(names = "--node", paramLabel = "NAME", description = "Same as -D node=NAME.")

@@ -29,8 +29,8 @@ import java.util.TreeSet;
 /// Formats the data directories of nodes that are given by their configurations: for `trijet format` and
 /// `trijet restore`.
 ///
-/// With every member's configuration each directory learns who the initial members are. With that of some, the
-/// nodes find it out when they start (`ClusterForming`).
+/// Given every member's configuration, each directory records the initial members. Given only some, the nodes discover
+/// them when they start (`ClusterForming`).
 final class NewDirectories {
     /// Source of the initial contents of a node's directory.
     interface Filling {
@@ -39,7 +39,7 @@ final class NewDirectories {
 
     private NewDirectories() {}
 
-    /// Refuses all if one of the directories is in use.
+    /// Formats none of the directories if one of them is in use.
     static void format(List<ServerConfig> configs, Filling filling) throws ConfigException, IOException {
         var disks = unused(configs);
         boolean isWhole = configs.stream()
@@ -59,9 +59,7 @@ final class NewDirectories {
                     + " of cluster id " + entry.getKey().node().clusterId());
         }
         if (!isWhole)
-            System.out.println("Do this on every node of "
-                    + configs.getFirst().memberAddresses().members().keySet()
-                    + " and start them: they form the cluster as soon as all run, or join it if it exists.");
+            System.out.println("Do this on every node of " + configs.getFirst().memberAddresses().members().keySet() + " and start them: they form the cluster once all are running, or join it if it exists.");
     }
 
     /// The data directories, none of which was ever used. Nothing is changed if one of them was.
@@ -77,10 +75,7 @@ final class NewDirectories {
                         + " nothing was changed");
             var found = DataDirectory.identity(disk);
             if (found.isPresent() && !ClusterForming.isPending(disk)) {
-                throw new ConfigException("data directory " + disk.path() + " is formatted already, as node "
-                        + found.get().node() + " of cluster id " + found.get().clusterId()
-                        + ": nothing was changed. If it is to be replaced, move it aside and keep it until the new one is"
-                        + " in sync");
+                throw new ConfigException("data directory " + disk.path() + " is already formatted, as node " + found.get().node() + " of cluster id " + found.get().clusterId() + ": nothing was changed. To replace it, move it aside and keep it until the new one is in" + " sync");
             }
             disks.put(config, disk);
         }

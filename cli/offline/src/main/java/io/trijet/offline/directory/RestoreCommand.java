@@ -18,20 +18,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet restore`: formats the data directory of a new node with what a backup holds.
+/// `trijet restore`: formats the data directory of a new node with the contents of a backup.
 ///
-/// The new cluster's id comes from its members and from the backup: nodes that were formatted without it, or with
-/// another one, never take part, so nobody can outvote the restored log with an empty one.
+/// The new cluster's id is derived from its members and the backup. Nodes that were formatted without the backup, or
+/// with another one, cannot take part, so an empty log can never outvote the restored one.
 @Command(
         name = "restore",
         header = "Prepare the data directory of a new node from a backup",
         mixinStandardHelpOptions = true,
         description = {
-            "Makes a node of a new cluster from a backup: instead of 'trijet format', with an empty data directory.",
-            "Run it on each machine, with the same members and the same backup or a copy of it, and start them all."
+            "Creates a node of a new cluster from a backup. Use it instead of 'trijet format', with" + " an empty data directory.",
+            "Run it on each machine, with the same members and the same backup or a copy of it, then" + " start all nodes."
         })
 public final class RestoreCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "A directory that 'trijet backup' made.")
+    @Parameters(paramLabel = "DIR", description = "A directory created by 'trijet backup'.")
     private Path directory = Path.of("");
 
     @Option(
@@ -41,7 +41,7 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "Configuration of a node; repeat it for several nodes on this machine.")
     private List<Path> files = new ArrayList<>();
 
-    @Option(names = "-D", paramLabel = "KEY=VALUE", description = "Sets one key for all of them.")
+    @Option(names = "-D", paramLabel = "KEY=VALUE", description = "Sets one key for all these nodes.")
     private Map<String, String> flags = new LinkedHashMap<>();
 
     @Override
@@ -58,14 +58,11 @@ public final class RestoreCommand implements Callable<Integer> {
     private ServerConfig config(Path file, StoredBackup backup) throws ConfigException {
         var values = Configuration.load(file, System.getenv(), flags);
         if (!values.get(Keys.CLUSTER_ID).isEmpty())
-            throw new ConfigException("a restored cluster gets an id of its own: leave out " + Keys.CLUSTER_ID.name()
-                    + " (" + values.source(Keys.CLUSTER_ID) + ")");
+            throw new ConfigException("a restored cluster gets a new id: remove " + Keys.CLUSTER_ID.name() + " (" + values.source(Keys.CLUSTER_ID) + ")");
         var config = ServerConfig.of(values, ClusterIds.derived(values, backup.fingerprint()));
         var running = ClusterIds.running(config, System.getenv());
         if (running.isPresent() && !running.get().equals(config.node().clusterId()))
-            throw new ConfigException("nodes of cluster id " + running.get()
-                    + " run at these addresses: to replace a lost disk there use 'trijet format'; to go back to the"
-                    + " backup, which lacks all that is newer, stop them all, and keep their data directories");
+            throw new ConfigException("nodes of cluster id " + running.get() + " are running at these addresses. To replace a lost disk in that cluster, use 'trijet" + " format'. To revert to the backup, which lacks everything newer, stop all nodes and" + " keep their data directories");
         return config;
     }
 }

@@ -15,7 +15,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// The file that is sent with a bug report. What cannot be had is replaced by the reason.
+/// The file that is sent with a bug report. An item that cannot be collected is replaced by the reason.
 final class Bundle {
     /// Of each log its end.
     private static final int LOG_BYTES = 8 << 20;

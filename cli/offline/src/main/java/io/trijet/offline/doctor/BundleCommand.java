@@ -22,23 +22,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet bundle`: puts what a bug report needs into one file.
+/// `trijet bundle`: collects diagnostics for a bug report into one file.
 @Command(
         name = "bundle",
-        header = "Put what a bug report needs into one file",
+        header = "Collect diagnostics for a bug report into one file",
         mixinStandardHelpOptions = true,
         description = {
-            "Puts what a bug report needs into one file: settings, what doctor finds, status and metrics of the nodes,"
-                    + " logs.",
-            "It has no messages, no secret and no token, but names of topics, groups, hosts and clients: look at it"
-                    + " before you send it."
+            "Collects diagnostics for a bug report into one file: settings, the findings of doctor," + " status and metrics of the nodes, and logs.",
+            "The file contains no messages, secrets or tokens, but it does contain names of topics," + " groups, hosts and clients: review it before you send it."
         })
 public final class BundleCommand implements Callable<Integer> {
     private static final List<String> PAGES = List.of(
             "/health/ready", "/v1/node", "/v1/replication", "/v1/topics", "/v1/groups", "/v1/clients", "/metrics");
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    @Parameters(paramLabel = "FILE", description = "The file to write, as report.zip. It must not exist.")
+    @Parameters(paramLabel = "FILE", description = "The file to write, such as report.zip. It must not exist.")
     private Path target = Path.of("");
 
     @Option(
@@ -51,8 +49,7 @@ public final class BundleCommand implements Callable<Integer> {
     @Option(
             names = "--log",
             paramLabel = "FILE",
-            description = "A file with the node's log; repeat it for several. Of a service: journalctl -u trijet >"
-                    + " trijet.log")
+            description = "A file with the node's log; repeat it for several files. For a systemd service:" + " journalctl -u trijet > trijet.log")
     private List<Path> logs = new ArrayList<>();
 
     @Option(names = "-D", paramLabel = "KEY=VALUE", description = "Sets one key.")
@@ -63,7 +60,7 @@ public final class BundleCommand implements Callable<Integer> {
         try {
             Files.createFile(target);
         } catch (FileAlreadyExistsException e) {
-            throw new ConfigException(target + " exists: give another name", e);
+            throw new ConfigException(target + " already exists: choose another name", e);
         }
         try {
             write();
@@ -73,7 +70,7 @@ public final class BundleCommand implements Callable<Integer> {
             throw e;
         }
         System.out.println(
-                "wrote " + target + ", " + Files.size(target) / 1024 + " KiB: look at it before you send it");
+                "wrote " + target + ", " + Files.size(target) / 1024 + " KiB: review it before you send it");
         return 0;
     }
 

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// Measures how long the disk of the data directory takes to make a small write durable, and how full it is.
+/// Measures the fsync latency of a small write in the data directory, and how full its disk is.
 final class DiskCheck {
     private static final String SUBJECT = "disk";
     private static final int WRITES = 50;
@@ -30,7 +30,7 @@ final class DiskCheck {
             return List.of(latency(place), room(place));
         } catch (IOException e) {
             return List.of(Finding.problem(
-                    SUBJECT, place + " cannot be written: " + e, "give the directory to the user that runs the node"));
+                    SUBJECT, place + " cannot be written: " + e, "make the user that runs the node the owner of the directory"));
         }
     }
 
@@ -51,7 +51,7 @@ final class DiskCheck {
         long median = nanos[WRITES / 2];
         var found = String.format(
                 Locale.ROOT,
-                "a write is durable after %.1f ms (median of %d, longest %.1f ms)",
+                "a write with fsync takes %.1f ms (median of %d, maximum %.1f ms)",
                 median / 1e6,
                 WRITES,
                 nanos[WRITES - 1] / 1e6);
@@ -59,7 +59,7 @@ final class DiskCheck {
         return Finding.warning(
                 SUBJECT,
                 found,
-                "every acknowledged message waits for this: use a faster disk, or one of its own for the data");
+                "every acknowledgement waits for this: use a faster disk, or a dedicated one for the data");
     }
 
     private static Finding room(Path place) throws IOException {
@@ -70,6 +70,6 @@ final class DiskCheck {
         return Finding.warning(
                 SUBJECT,
                 found,
-                "from 85 % on the oldest messages may be deleted, from 95 % on none are taken: make room");
+                "at 85 % the oldest messages may be deleted, and at 95 % sends are rejected: free disk" + " space");
     }
 }

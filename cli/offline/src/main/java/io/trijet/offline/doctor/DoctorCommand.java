@@ -9,14 +9,14 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `trijet doctor`: looks whether this machine has what its node needs.
+/// `trijet doctor`: checks that this machine meets its node's requirements.
 @Command(
         name = "doctor",
-        header = "Check that this machine has what its node needs",
+        header = "Check that this machine is ready to run its node",
         mixinStandardHelpOptions = true,
         description = {
-            "Looks whether this machine has what its node needs: settings, disk, files, ports, the other members, clocks.",
-            "Changes nothing; the node may run. Exit code 0: nothing is in its way, 1: something is."
+            "Checks that this machine is ready to run its node: settings, disk, open files, ports," + " the other members, and clocks.",
+            "Changes nothing, and works while the node is running. Exit code 0: no problems, 1: at" + " least one problem."
         })
 public final class DoctorCommand implements Callable<Integer> {
     @Option(

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// All checks for the node that a configuration describes, on the machine that it is to run on.
+/// All checks for the node that a configuration describes, on the machine where it will run.
 final class Examination {
     /// So many does a node use besides those of its clients.
     private static final int OWN_FILES = 512;
@@ -45,7 +45,7 @@ final class Examination {
         }
     }
 
-    /// Whoever listens in the data directory is this node, whatever its ports ask of callers.
+    /// The process that listens in the data directory is this node, whatever authentication its ports require.
     private static boolean isRunning(ServerConfig config) {
         try {
             return LivenessSocket.ask(config.data(), PATIENCE).isPresent();
@@ -62,7 +62,7 @@ final class Examination {
         if (allowed >= wanted) return Finding.ok("files", found);
         return Finding.warning(
                 "files",
-                found + ", max-connections asks for " + wanted,
-                "'ulimit -n 65536' before the start; the service file of the package sets it by itself");
+                found + ", max-connections needs " + wanted,
+                "run 'ulimit -n 65536' before starting the node; the package's service file already sets" + " it");
     }
 }

@@ -3,7 +3,7 @@ package io.trijet.offline.doctor;
 
 import java.util.Locale;
 
-/// Result of one check. `remedy` is empty where all is well.
+/// The result of one check. `remedy` is empty if the check passed.
 record Finding(Verdict verdict, String subject, String found, String remedy) {
     enum Verdict {
         OK,

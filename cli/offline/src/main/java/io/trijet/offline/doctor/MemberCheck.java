@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Finds out whether the other members can be reached, and whether their clocks agree with this machine's.
+/// Checks that the other members are reachable, and that their clocks agree with this machine's.
 final class MemberCheck {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     /// The header of an answer has whole seconds.
@@ -59,7 +59,7 @@ final class MemberCheck {
                 members.put(listed.node(), configured.getOrDefault(listed.node(), listed.address()));
             return members;
         } catch (AccessDeniedException _) {
-            // `DiskCheck` tells of a directory that this user may not read.
+            // `DiskCheck` reports a directory that this user cannot read.
             return configured;
         } catch (IOException e) {
             findings.add(Finding.problem(
@@ -75,12 +75,12 @@ final class MemberCheck {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()), (int)
                     PATIENCE.toMillis());
-            return Finding.ok("member", what + " can be reached");
+            return Finding.ok("member", what + " is reachable");
         } catch (UnknownHostException _) {
-            return Finding.problem("member", what + ": nobody knows this name", "correct members, or the hosts file");
+            return Finding.problem("member", what + ": unknown host", "correct the key members, or the hosts file");
         } catch (SocketTimeoutException _) {
             return Finding.problem(
-                    "member", what + " does not answer", "open the port in the firewall between the nodes");
+                    "member", what + " is not responding", "open the port in the firewall between the nodes");
         } catch (IOException e) {
             return Finding.warning("member", what + ": " + e.getMessage(), "start the node there");
         }
@@ -94,7 +94,7 @@ final class MemberCheck {
         }
     }
 
-    /// `date` as the other node tells it. Empty where the other node's HTTP cannot be reached from here.
+    /// `date` is the other node's time. Empty if its HTTP API is unreachable from here.
     private static Optional<Finding> clock(String name, Optional<String> date) {
         if (date.isEmpty()) return Optional.empty();
         try {
@@ -105,7 +105,7 @@ final class MemberCheck {
             return Optional.of(Finding.warning(
                     "clock",
                     "differs from that of " + name + " by " + skew.toSeconds() + " s",
-                    "run a time service (chrony, systemd-timesyncd) on each machine: messages carry these times"));
+                    "run a time service (chrony, systemd-timesyncd) on each machine: message timestamps come" + " from these clocks"));
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds out whether the node can listen where it is to.
+/// Checks that the node can bind its listen addresses.
 final class PortCheck {
     private PortCheck() {}
 
@@ -39,7 +39,7 @@ final class PortCheck {
     }
 
     private static Finding check(String name, Address address, boolean isRunning) {
-        if (isRunning) return Finding.ok("port", address + " for " + name + ": the node runs");
+        if (isRunning) return Finding.ok("port", address + " for " + name + ": the node is running");
         try (var socket = new ServerSocket()) {
             var host = InetAddress.getByName(address.host());
             socket.bind(new InetSocketAddress(host, address.port()));
@@ -48,7 +48,7 @@ final class PortCheck {
             return Finding.problem(
                     "port",
                     address + " for " + name + ": " + e.getMessage(),
-                    "'ss -ltnp' names the program that uses a port; 'ip address' lists this machine's addresses");
+                    "'ss -ltnp' shows which program uses a port; 'ip address' lists this machine's addresses");
         }
     }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// `trijet doctor` and `trijet bundle`: what an operator asks before a node is started,
-/// and sends when something is wrong.
+/// `trijet doctor`, which checks a machine before its node is started, and `trijet bundle`, which collects diagnostics
+/// for a bug report.
 ///
-/// Start with `Examination`. Each check looks at one thing that a node needs and says what to do where it is
-/// missing. Nothing is changed.
+/// Start with `Examination`. Each check examines one prerequisite of a node, and says what to do if it is not met.
+/// Nothing is changed.
 @NullMarked
 package io.trijet.offline.doctor;
 

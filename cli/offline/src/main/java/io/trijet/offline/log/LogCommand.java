@@ -68,7 +68,7 @@ public final class LogCommand {
         private int shard;
 
         private Place place() throws ConfigException, IOException {
-            if (!Files.isDirectory(directory)) throw new ConfigException("there is no directory " + directory);
+            if (!Files.isDirectory(directory)) throw new ConfigException("directory not found: " + directory);
             var disk = FileDisk.at(directory);
             var identity = DataDirectory.identity(disk)
                     .orElseThrow(() ->

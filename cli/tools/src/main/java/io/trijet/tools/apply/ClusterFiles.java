@@ -82,7 +82,7 @@ public final class ClusterFiles {
             }
             for (var file : files(Path.of(name))) read(file.toString(), Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
-            throw new Failure(ExitCode.USAGE, "there is no file " + e.getFile(), "nothing was changed", e);
+            throw new Failure(ExitCode.USAGE, "file not found: " + e.getFile(), "nothing was changed", e);
         } catch (IOException e) {
             throw new Failure(ExitCode.USAGE, name + " cannot be read: " + e, "nothing was changed", e);
         }

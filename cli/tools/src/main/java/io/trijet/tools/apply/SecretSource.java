@@ -50,7 +50,7 @@ record SecretSource(Map<String, String> environment) {
             faults.add(value.place(), file + " " + SecretPlaceholders.NOT_A_SECRET);
             return Found.NONE;
         } catch (NoSuchFileException _) {
-            return new Found(Optional.empty(), "there is no " + file);
+            return new Found(Optional.empty(), "file not found: " + file);
         } catch (IOException e) {
             faults.add(value.place(), "the secret cannot be read: " + e);
             return Found.NONE;

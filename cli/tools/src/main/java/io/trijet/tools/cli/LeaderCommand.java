@@ -25,7 +25,7 @@ public final class LeaderCommand {
     /// Result of the transfer.
     record Outcome(String group, String from, String leader, long term, long elapsedMillis) {
         String toText() {
-            return leader + " leads " + group + " in term " + term
+            return leader + " is the leader of " + group + " in term " + term
                     + (from.equals(leader)
                             ? ", as before"
                             : ", handed over by " + from + " in " + elapsedMillis + " ms");

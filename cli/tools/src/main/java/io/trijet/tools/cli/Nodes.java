@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 /// The nodes of a cluster, found through the lab or, where there is none, by asking their HTTP ports.
 record Nodes(Connections connections) {
     private static final Duration QUICK = Duration.ofMillis(1_500);
-    private static final String SILENT = "does not answer";
+    private static final String SILENT = "is not responding";
 
     /// The lab's own view; empty if nothing answers at its URL, or a node does, and where a configuration says
     /// which nodes are meant.

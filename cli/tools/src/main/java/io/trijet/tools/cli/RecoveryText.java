@@ -33,7 +33,7 @@ final class RecoveryText {
     }
 
     private static String state(RecoveryAnswer.SurvivorRow replica) {
-        if (!replica.answers()) return "does not answer";
+        if (!replica.answers()) return "is not responding";
         if (!replica.isWhole()) return "answers, incomplete or damaged";
         return replica.votes() ? "answers" : "answers, has no vote";
     }

@@ -233,7 +233,7 @@ public final class SendCommand implements Callable<Integer> {
             }
             return sent;
         } catch (IOException e) {
-            var why = e instanceof NoSuchFileException ? "there is no file " + e.getMessage() : e.getMessage();
+            var why = e instanceof NoSuchFileException ? "file not found: " + e.getMessage() : e.getMessage();
             throw new Failure(
                     ExitCode.USAGE, "the next body cannot be read: " + why, sent.sent() + " messages were sent", e);
         }

@@ -12,7 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 
-/// The limits of one gRPC connection in bytes and time: counts the answers that wait for the client, and closes the
+/// The size limits and timeouts of one gRPC connection. Counts the responses queued for the client, and closes the
 /// connection if the client stops sending or reading. The first handler of its pipeline. Owned by the connection's
 /// loop.
 final class ConnectionLimits extends ChannelDuplexHandler {
@@ -155,9 +155,9 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         writtenBytes = 0;
         long stalledNanos = loop.nanos() - lastDrainedNanos;
         if (queuedBytes > limits.outboundBytes())
-            close(ServerMetric.CLIENT_STALLED_CLOSED, queuedBytes + " bytes wait for it to read");
+            close(ServerMetric.CLIENT_STALLED_CLOSED, queuedBytes + " bytes of responses are unread");
         else if (stalledNanos > PATIENCE_NANOS && loop.isOutboundFull())
-            close(ServerMetric.CLIENT_STALLED_CLOSED, "does not read while outbound-total is reached");
+            close(ServerMetric.CLIENT_STALLED_CLOSED, "not reading responses while outbound-total is reached");
         else if (stalledNanos > limits.stalled().toNanos())
             close(ServerMetric.CLIENT_STALLED_CLOSED, "has read nothing for " + limits.stalled());
     }
@@ -173,7 +173,7 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         if (incompleteNanos > limits.frameDeadline().toNanos())
             close(ServerMetric.CLIENT_FRAMES_SLOW, "a request did not complete within " + limits.frameDeadline());
         else if (silentNanos > PATIENCE_NANOS && loop.hasWaitingRequests())
-            close(ServerMetric.CLIENT_INBOUND_FULL, "does not complete a request while others wait for its memory");
+            close(ServerMetric.CLIENT_INBOUND_FULL, "an incomplete request holds memory that other requests are waiting for");
     }
 
     /// A connection without calls is closed when it is idle. One with calls is pinged, and closed if it stays silent.
@@ -186,9 +186,9 @@ final class ConnectionLimits extends ChannelDuplexHandler {
         hasRead = false;
         hasCalled = false;
         if (!isGreeted && now - openedNanos > limits.frameDeadline().toNanos())
-            close(ServerMetric.CLIENT_FRAMES_SLOW, "its handshake did not complete within " + limits.frameDeadline());
+            close(ServerMetric.CLIENT_FRAMES_SLOW, "the handshake did not complete within " + limits.frameDeadline());
         else if (isPinged && now - lastReadNanos > idleNanos)
-            close(ServerMetric.CLIENT_IDLE_CLOSED, "has not answered a ping");
+            close(ServerMetric.CLIENT_IDLE_CLOSED, "did not respond to a ping");
         else if (!isPinged && now - lastReadNanos > idleNanos / 2) {
             isPinged = true;
             connection.ping(0);

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// One call on one HTTP/2 stream: passes its requests to the service, and writes its single answer within the
-/// connection's limits. Any thread may answer; its state is owned by the connection's loop.
+/// One call on one HTTP/2 stream. Passes its requests to the service, and writes its single response within the
+/// connection's limits. Any thread may respond; the state is owned by the connection's loop.
 ///
-/// The parts of an answer are sent or rejected together. If they do not all leave, the service finds the call
-/// cancelled, and releases the messages that it popped for it.
+/// The parts of a response are sent or rejected together. If not all of them are sent, the service sees the call as
+/// cancelled and releases the messages that it popped for it.
 final class GrpcCall implements Responder {
     /// What Netty keeps for an answer that waits, beside its bytes.
     private static final int ANSWER_BYTES = 256;
@@ -65,7 +65,7 @@ final class GrpcCall implements Responder {
                     Abort.UNIMPLEMENTED,
                     path.endsWith("/SyncLiteSubscription")
                             ? "lite topics are not supported"
-                            : "there is no method " + path);
+                            : "unknown method " + path);
         else {
             method = known.get();
             if (isWithinLimits(ofConnection, ofLoop)) open(headers);
@@ -75,8 +75,7 @@ final class GrpcCall implements Responder {
     private boolean isWithinLimits(int ofConnection, int ofLoop) {
         var limits = connection.loop().limits();
         if (ofLoop > limits.calls())
-            rejectAsBusy("this node has " + limits.calls()
-                    + " calls in progress, all that its heap allows (TRIJET_NODE_HEAP)");
+            rejectAsBusy("this node has " + limits.calls() + " calls in progress, the maximum for its heap (TRIJET_NODE_HEAP)");
         else if (ofConnection > limits.connectionCalls())
             reject(
                     Code.TOO_MANY_REQUESTS,
@@ -146,7 +145,7 @@ final class GrpcCall implements Responder {
         unlessEnded(() -> {
             int bytes = size(parts);
             if (!connection.limits().hasRoom(bytes))
-                rejectAsBusy("too many answers wait to be read (outbound-total); try again");
+                rejectAsBusy("too many responses are waiting to be read (outbound-total); try again");
             else {
                 var _ = write(parts);
                 end(GrpcHeaders.SUCCESS, bytes);
@@ -196,12 +195,12 @@ final class GrpcCall implements Responder {
             }
         } catch (IOException e) {
             bytes.release();
-            throw new IllegalStateException("a message is longer than its size", e);
+            throw new IllegalStateException("a message is longer than its declared size", e);
         }
         return connection.encoder().writeData(ctx, stream.id(), bytes, 0, false, ctx.newPromise());
     }
 
-    /// A client that is still sending is told to stop, once it has its answer.
+    /// A client that is still sending is asked to stop once it has the response.
     private void end(Http2Headers trailers, int answerBytes) {
         var ctx = connection.context();
         long bytes = (long) answerBytes + ANSWER_BYTES;

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The HTTP/2 connection of one gRPC client: makes a `GrpcCall` of each stream. Owned by the connection's loop.
+/// The HTTP/2 connection of one gRPC client. Creates a `GrpcCall` for each stream. Owned by the connection's loop.
 ///
-/// Netty does the framing, header compression and flow control. What a pass of the loop writes leaves together.
+/// Netty does the framing, header compression and flow control. The writes of one loop iteration are flushed together.
 final class GrpcConnection extends Http2ConnectionHandler {
     /// What a client may send of a call without being asked: HTTP/2's default, which holds before any settings do.
     static final int WINDOW_BYTES = Http2CodecUtil.DEFAULT_WINDOW_SIZE;

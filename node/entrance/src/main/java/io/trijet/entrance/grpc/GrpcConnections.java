@@ -85,8 +85,7 @@ final class GrpcConnections {
                     .orElseThrow()
                     .reject(
                             Code.TOO_MANY_REQUESTS,
-                            "too many requests wait to be read (unfinished-limit = "
-                                    + limits.connections().unfinishedBytes() + "); send fewer at once");
+                            "too many requests are waiting to be read (unfinished-limit = " + limits.connections().unfinishedBytes() + "); send fewer at once");
         }
     }
 
@@ -97,7 +96,7 @@ final class GrpcConnections {
     /// The answers that wait for one client grew, or shrank (negative).
     void queued(long bytes) {
         queuedBytes += bytes;
-        assert queuedBytes >= 0 : queuedBytes + " bytes wait for clients";
+        assert queuedBytes >= 0 : queuedBytes + " bytes are queued for clients";
     }
 
     boolean isOutboundFull() {

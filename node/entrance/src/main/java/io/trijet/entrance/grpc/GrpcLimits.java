@@ -5,7 +5,7 @@ import io.trijet.config.RemotingLimits;
 
 /// Limits of the gRPC port for one event loop.
 ///
-/// - `connections`: the limits in bytes and time that the remoting ports have too.
+/// - `connections`: the size limits and timeouts shared with the remoting ports.
 /// - `messageBytes`: the largest request.
 /// - `calls`: calls in progress on all connections, and `connectionCalls` on one.
 public record GrpcLimits(RemotingLimits connections, int messageBytes, int calls, int connectionCalls) {

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The port for gRPC clients, on the node's own event loops. It is one of the `Listener`'s ports, so it refuses clients
-/// while the node does. Any thread.
+/// The port for gRPC clients, on the node's own event loops. It is one of the `Listener`'s ports, so it rejects clients
+/// whenever the node does. Any thread.
 public final class GrpcPort {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcPort.class);
 
@@ -50,7 +50,7 @@ public final class GrpcPort {
 
     private void prepareTls() {
         var _ = tls.prepare().whenComplete((_, failure) -> {
-            if (failure != null) LOG.warn("gRPC clients may not be able to connect by TLS: {}", failure.getMessage());
+            if (failure != null) LOG.warn("gRPC clients may be unable to connect over TLS: {}", failure.getMessage());
         });
     }
 

@@ -25,11 +25,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// The TLS of the gRPC port: with the node's certificate, or else with one that the node makes for itself. Most clients
-/// insist on TLS and accept any certificate. Any thread.
+/// TLS for the gRPC port, with the node's certificate or else a self-signed one. Most clients require TLS and accept
+/// any certificate. Any thread.
 ///
-/// The first client may come because another node has died, and has 3 s for its request. Loading and first running the
-/// code of a handshake takes seconds, so `prepare` does that beforehand.
+/// The first client may connect because another node has died, and its request times out after 3 s. Loading and warming
+/// up the handshake code takes seconds, so `prepare` does that in advance.
 public final class GrpcTls {
     private static final Duration VALIDITY = Duration.ofDays(3650);
     private static final int MAX_FLIGHTS = 8;
@@ -115,7 +115,7 @@ public final class GrpcTls {
                 pass(server, client);
             }
         } catch (SSLException e) {
-            throw new IllegalStateException("a TLS handshake with the node's certificate fails: " + e.getMessage(), e);
+            throw new IllegalStateException("a TLS handshake with the node's certificate failed: " + e.getMessage(), e);
         }
     }
 

@@ -99,7 +99,7 @@ final class RequestReader {
         if (state == State.BYTES) fill(bytes);
         if (!isEndDue || bytes.isReadable() || state == State.CLOSED) return;
         if (state == State.PREFIX && filled == 0) call.halfClosed();
-        else if (state != State.DELIVERED) call.reject(Code.BAD_REQUEST, "the call has ended within a request");
+        else if (state != State.DELIVERED) call.reject(Code.BAD_REQUEST, "the call ended in the middle of a request");
     }
 
     private int maxBytes() {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The first handler of a gRPC connection. Takes plain text and TLS on one port, as RocketMQ's proxy does: some clients
-/// insist on the one, some on the other. The first byte shows which it is. Owned by the connection's loop.
+/// The first handler of a gRPC connection. Accepts plaintext and TLS on one port, as RocketMQ's proxy does, because
+/// some clients support only one or the other. The first byte determines the protocol. Owned by the connection's loop.
 final class SharedPortTls extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(SharedPortTls.class);
     private static final byte GREETING = 0x16;
@@ -69,7 +69,7 @@ final class SharedPortTls extends ByteToMessageDecoder {
                         (context, failure) -> {
                             if (!ctx.channel().isActive()) return;
                             if (failure != null) {
-                                LOG.warn("gRPC clients cannot connect by TLS: {}", failure.getMessage());
+                                LOG.warn("gRPC clients cannot connect over TLS: {}", failure.getMessage());
                                 var _ = ctx.close();
                                 return;
                             }

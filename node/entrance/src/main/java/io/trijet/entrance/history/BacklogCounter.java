@@ -13,12 +13,13 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/// Counts the lag of the consumer groups on one replica, and for how long each has not moved where messages wait. Used
-/// by one thread.
+/// Computes the lag of the consumer groups on one replica, and how long each has made no progress on a queue with a
+/// backlog. Used by one thread.
 ///
-/// A topic that a running group no longer subscribes to does not count, nor do messages that a POP consumer has got.
+/// Topics that a running group no longer subscribes to are excluded, as are messages already delivered to a POP
+/// consumer.
 public final class BacklogCounter {
-    /// Consumers commit every 5 s, and one that filters may wait for 15 s before it is told to move on.
+    /// Consumers commit every 5 s, and one that filters may wait 15 s for the response that advances its offset.
     public static final Duration STUCK_AFTER = Duration.ofSeconds(30);
 
     static final int MAX_NAMED = 20;
@@ -28,7 +29,7 @@ public final class BacklogCounter {
     private Map<String, Map<QueueKey, Standstill>> before = Map.of();
     private long beforeNanos;
 
-    /// `wants` tells whether a group still wants a topic.
+    /// `wants` returns whether a group still subscribes to a topic.
     public BacklogCounter(Predicate<String> isPaused, BiPredicate<String, String> wants) {
         this.isPaused = isPaused;
         this.wants = wants;

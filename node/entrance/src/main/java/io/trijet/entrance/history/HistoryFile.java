@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
-/// The newest entries of one kind, in memory and in a file with a line of JSON each. One thread adds; any may read.
+/// The newest entries of one kind, in memory and in a file with one line of JSON each. One thread adds; any may read.
 ///
-/// The file is not flushed to disk, and a disk that fails stops nothing: a history with a gap is better than a node
-/// that ends for it. A line that cannot be read is passed over.
+/// The file is not fsynced, and disk errors are not fatal: a gap in the history is better than a node that exits.
+/// Unreadable lines are skipped.
 final class HistoryFile<T> {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryFile.class);
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Notes as events what changes between two views of this node: leaders, and members that go and come. Used by one
-/// thread.
+/// Records the differences between two views of this node as events: leader changes, and members that leave and join.
+/// Used by one thread.
 public final class MemberWatch {
     private final NodeEvents events;
     private final Map<String, List<LeadershipChange>> changes = new HashMap<>();
@@ -33,7 +33,7 @@ public final class MemberWatch {
             now.put(member.node(), isUp);
             if (was == null && !areUp.isEmpty()) note(nowMillis, member.node(), "has joined the cluster");
             else if (was != null && was && !isUp)
-                note(nowMillis - member.silentMillis(), member.node(), "does not answer");
+                note(nowMillis - member.silentMillis(), member.node(), "is not responding");
             else if (was != null && !was && isUp) note(nowMillis, member.node(), "answers again");
         }
         for (var node : areUp.keySet()) if (!now.containsKey(node)) note(nowMillis, node, "has left the cluster");
@@ -57,9 +57,9 @@ public final class MemberWatch {
     private static Optional<String> text(LeadershipChange change, ReplicationView shard, boolean isStart) {
         var whom = change.whom().map(NodeId::name).orElse("nobody");
         return switch (change.kind()) {
-            case LEADS, FOLLOWS -> Optional.of(whom + " leads " + shard.shard() + " in term " + change.term());
+            case LEADS, FOLLOWS -> Optional.of(whom + " is the leader of " + shard.shard() + " in term " + change.term());
             case HANDED_OVER ->
-                Optional.of(shard.self().name() + " has transferred the lead of " + shard.shard()
+                Optional.of(shard.self().name() + " has transferred leadership of " + shard.shard()
                         + (change.why().isEmpty() ? "" : ": " + change.why()));
             case LEADERLESS -> isStart ? Optional.empty() : Optional.of(shard.shard() + " has no leader");
             case VOTED, SAFE -> Optional.empty();

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Makes samples of the cluster from the totals of its replicas. Used by one thread.
+/// Computes samples for the cluster from the totals of its replicas. Used by one thread.
 ///
-/// A figure is unknown unless the leader of every broker name has contributed: a part would look like a drop.
+/// A value is unknown unless the leader of every shard has contributed, because a partial sum would look like a drop.
 public final class Sampler {
     /// The totals of the replica of `shard` on `node`.
     public record Report(String node, String shard, boolean leads, ShardTotals totals) {}

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// What a node records of the cluster's last day, for the console: samples of traffic, and events.
+/// The cluster's history of the last day, recorded by each node for the console: traffic samples and events.
 @NullMarked
 package io.trijet.entrance.history;
 

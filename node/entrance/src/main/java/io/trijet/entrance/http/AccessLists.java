@@ -23,7 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Users, policies and quotas for people. Nothing here has a secret. Pure.
+/// Human-readable lists of users, policies and quotas. They contain no secrets. Pure.
 final class AccessLists {
     private AccessLists() {}
 

@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Builds the answers of the control API about the node itself. Pure.
+/// Builds the control API's responses about the node itself. Pure.
 final class ApiViews {
     private ApiViews() {}
 
@@ -71,7 +71,7 @@ final class ApiViews {
         return hosts;
     }
 
-    /// Refused sends since the node started, by reason; the senders of the `oneWay` ones got no answer.
+    /// Rejected sends since the node started, by reason; the senders of the `oneWay` ones got no response.
     private static Map<String, Long> refusedSends(NodeView view) {
         var counts = new TreeMap<String, Long>();
         view.counters().forEach((name, count) -> {
@@ -123,9 +123,8 @@ final class ApiViews {
                 range.until(),
                 range.why(),
                 mode == ReplicationMode.SINGLE
-                        ? "there is no other copy, so the messages there are not served. If a backup has them, restore"
-                                + " it into another directory and send them again"
-                        : "none needed: it is fetched from another member as soon as one that has it is reachable");
+                        ? "there is no other replica, so the affected messages are not served. If a backup has" + " them, restore it into another directory and resend them"
+                        : "none needed: the range is fetched as soon as another node that has it is reachable");
     }
 
     private static Change change(LeadershipChange change) {
@@ -137,7 +136,7 @@ final class ApiViews {
                 change.why());
     }
 
-    /// How far a follower is, only itself and the leader know: others do not tell what they once heard.
+    /// Only a follower and its leader know the follower's position; other nodes do not report stale values.
     private static ReplicaAccount replica(ReplicaView replica, ReplicationView view) {
         var known = Optional.of(replica)
                 .filter(one -> view.leadership() instanceof Leadership.Leading
@@ -232,7 +231,7 @@ final class ApiViews {
     /// The node's role: leader, follower, candidate or learner.
     private static String roleOf(ReplicationView view) {
         for (var replica : view.replicas()) if (replica.node().equals(view.self())) return replica.role();
-        throw new IllegalStateException("no row of " + view.self() + " in " + view.replicas());
+        throw new IllegalStateException("no row for " + view.self() + " in " + view.replicas());
     }
 
     private static String word(Enum<?> constant) {

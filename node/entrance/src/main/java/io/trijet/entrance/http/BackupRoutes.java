@@ -19,10 +19,9 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/// The routes that `trijet backup` reads a cluster by: which shards there are, how far each is safe, its
-/// records and its youngest checkpoint. They change nothing, and give away messages: `guard` throws for a
-/// caller who may not have them.
-/// `docs/http-api.md` has their parameters.
+/// The routes through which `trijet backup` reads a cluster: the shards, and each shard's safe end, records and latest
+/// checkpoint. They are read-only but expose messages, so `guard` throws for an unauthorized caller. `docs/http-api.md`
+/// has their parameters.
 final class BackupRoutes {
     private static final String BYTES = "application/octet-stream";
 
@@ -61,7 +60,7 @@ final class BackupRoutes {
                     409,
                     "Broker names are missing",
                     "this node has not opened " + String.join(", ", node.added().lacking()) + " yet",
-                    "restart it, or ask another node");
+                    "restart it, or use another node");
         return new BackupSource(
                 node.cluster(),
                 node.clusterId(),
@@ -76,12 +75,12 @@ final class BackupRoutes {
             case ConfirmedEnd.At(long position) -> new LeaderEnd(position);
             case ConfirmedEnd.NoLeader() ->
                 throw new Problem(
-                        503, "No leader", "this node reaches no leader of " + shard, "ask another node, or try again");
+                        503, "No leader", "this node cannot reach a leader of " + shard, "use another node, or try again");
             case ConfirmedEnd.Unsupported() ->
                 throw new Problem(
                         404,
                         "Not supported yet",
-                        "the leader may have an earlier version",
+                        "the leader may be running an earlier version",
                         "run 'trijet upgrade --finish' once every node has the new version");
         };
     }
@@ -110,8 +109,8 @@ final class BackupRoutes {
             throw new Problem(
                     410,
                     "Deleted",
-                    "the log begins at " + start + ": retention has deleted what was before",
-                    "ask from there on");
+                    "the log starts at " + start + ": retention has deleted everything before it",
+                    "request that position or a later one");
     }
 
     private void kept(ServerRequest request, ServerResponse response) {
@@ -136,11 +135,11 @@ final class BackupRoutes {
                 throw new Problem(
                         503,
                         "Not ready",
-                        "the node is still writing, repairing or fetching the kept files that come next",
+                        "the node is still writing, repairing or fetching the next files of kept messages",
                         "try again in a moment");
             case KeptAnswer.Unknown _ ->
                 throw new Problem(
-                        410, "Deleted", "the last message that is kept there is not kept here", "ask without 'record'");
+                        410, "Deleted", "this node does not have the last kept message that the caller has", "repeat the request without 'record'");
         };
         response.header(HeaderNames.CONTENT_TYPE, BYTES).send(body);
     }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// Routes for a load balancer in front of the nodes: whether it may send clients here, whether this node leads a broker
-/// name, and the node's ports. The health checks use no lane, because they must be answered if one hangs.
+/// Routes for a load balancer in front of the nodes: whether it may send clients here, whether this node is the leader
+/// of a shard, and the node's ports. The health checks use no lane, because they must respond even if a lane hangs.
 record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
     /// HAProxy takes it for "no new connections, and leave the open ones" (`http-check disable-on-404`).
     private static final int AVOIDED = 404;
@@ -63,7 +63,7 @@ record BalancerRoutes(NodeQueries queries, Supplier<ProcessFacts> facts) {
             return new Verdict(404, "the broker names are " + node.config().shards());
         return node.routes().leads().of(number).isHere()
                 ? new Verdict(200, "")
-                : new Verdict(503, "this node does not lead " + name);
+                : new Verdict(503, "this node is not the leader of " + name);
     }
 
     private BalancerTargets targets() {

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The broker names of the cluster, and the wish for another one (`raft`).
+/// The routes that list the cluster's broker names and add one (`raft`).
 final class BrokerNameRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNameRoutes.class);
 
@@ -62,7 +62,7 @@ final class BrokerNameRoutes {
         return stage.equals(BrokerName.OPEN) && closed.containsKey(name) ? BrokerName.CLOSED : stage;
     }
 
-    /// One that the cluster has already changes nothing, so the wish may be sent again.
+    /// Adding an existing broker name changes nothing, so the request may be retried.
     private void add(ServerRequest request, ServerResponse response) {
         var name = ControlChanges.body(access, request).path("name").asString("");
         NodeConfig.faultOfName(name).ifPresent(fault -> {
@@ -75,7 +75,7 @@ final class BrokerNameRoutes {
                     request.remotePeer().host(),
                     request.remotePeer().port());
             queries.changeNodes(nodes.get().withShard(name)).ifPresent(why -> {
-                throw new Problem(409, "Broker name not added", why, "GET /v1/broker-names shows those there are");
+                throw new Problem(409, "Broker name not added", why, "GET /v1/broker-names lists the existing broker names");
             });
         }
         send(response, names());

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/// Notes each change that was asked for over HTTP, with its caller: as an event, and in the audit if that is on.
+/// Records each change requested over HTTP, with its caller: as an event, and in the audit log if that is enabled.
 record ChangeLog(NodeQueries node, HttpAccess access) {
     private static final Logger AUDIT = LoggerFactory.getLogger("audit");
 
@@ -33,7 +33,7 @@ record ChangeLog(NodeQueries node, HttpAccess access) {
         request.context()
                 .get(Change.class)
                 .ifPresent(change ->
-                        note(request, change.kind, change.text + (status == 504 ? " (outcome not known)" : "")));
+                        note(request, change.kind, change.text + (status == 504 ? " (outcome unknown)" : "")));
     }
 
     private void note(ServerRequest request, NodeEvents.Kind kind, String text) {

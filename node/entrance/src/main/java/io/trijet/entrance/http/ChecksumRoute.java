@@ -18,10 +18,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/// Answers `GET /v1/log/checksum`, which may take minutes for a long range.
+/// Serves `GET /v1/log/checksum`, which may take minutes for a long range.
 ///
-/// Meanwhile it sends an empty line every second, which JSON allows before a document. That shows whether the
-/// caller is still connected; if not, the run ends.
+/// Meanwhile it sends an empty line every second, which JSON allows before a document. This detects a caller that has
+/// disconnected, and the computation is then cancelled.
 final class ChecksumRoute {
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -60,7 +60,7 @@ final class ChecksumRoute {
             var body = response.outputStream();
             var found = Optional.<LogChecksum>empty();
             while (found.isEmpty()) {
-                if (!isAlive.getAsBoolean()) throw new IOException("the node makes no progress with a checksum");
+                if (!isAlive.getAsBoolean()) throw new IOException("the checksum computation is making no progress");
                 body.write("\n".getBytes(StandardCharsets.US_ASCII));
                 body.flush();
                 found = caller.within(interval);
@@ -91,7 +91,7 @@ final class ChecksumRoute {
                 throw Problem.notYet();
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof Problem refused) throw refused;
-                throw new IllegalStateException("nobody else completes it exceptionally", e);
+                throw new IllegalStateException("only a Problem can complete this future exceptionally", e);
             }
         }
 
@@ -108,7 +108,7 @@ final class ChecksumRoute {
         @Override
         public void refused(String why) {
             answer.completeExceptionally(
-                    new Problem(409, "One at a time", why, "wait for it, or ask for the same range to share it"));
+                    new Problem(409, "Checksum already running", why, "wait for it to finish, or request the same range to share its result"));
         }
 
         @Override

@@ -30,10 +30,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Sends the questions behind the console's pages to the cluster: as RocketMQ's tools would, without a connection.
+/// Sends the requests behind the console's pages to the cluster, as RocketMQ's tools would but without a connection.
 ///
-/// Each call asks at once and returns who waits for the answer, so that several can be asked together. An answer
-/// that does not come, or refuses, is empty. For virtual threads only.
+/// Each call sends its request at once and returns a handle that waits for the response, so several requests can run in
+/// parallel. The result is empty on a timeout or an error response. For virtual threads only.
 final class ClusterQueries {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     /// Longer than a request waits for a leader before it is given up.
@@ -96,7 +96,7 @@ final class ClusterQueries {
         return () -> asked.join().flatMap(Function.identity());
     }
 
-    /// Reads from this node's replica, whoever leads. What only other nodes keep, the leader reads.
+    /// Reads from this node's replica, whether or not it is the leader. Without a local replica, the leader reads.
     QueuePage page(String shard, QueuePage.Wanted wanted) {
         if (!isKept(shard))
             return answer(shard, RequestCode.READ_QUEUE, QueuePageHandler.question(wanted))
@@ -107,7 +107,7 @@ final class ClusterQueries {
         node.known().queuePage(shard, wanted, page);
         return page.await(PATIENCE)
                 .orElseThrow(() -> new Problem(
-                        504, "No answer in time", "the node is too busy to read messages", "try again in a moment"));
+                        504, "Timed out", "the node is too busy to read messages", "try again in a moment"));
     }
 
     private boolean isKept(String shard) {
@@ -127,9 +127,9 @@ final class ClusterQueries {
     static Problem unanswered(String shard) {
         return new Problem(
                 504,
-                "No answer in time",
-                "other nodes keep the messages of " + shard + ", and its leader does not answer",
-                "trijet status shows whether it has one");
+                "Timed out",
+                "this node has no replica of " + shard + ", and the leader is not responding",
+                "trijet status shows whether it has a leader");
     }
 
     /// The topic's queues in a shard that ever had a message, as this node has them or, if it keeps none, the

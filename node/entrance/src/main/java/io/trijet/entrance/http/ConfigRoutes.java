@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/// The node's configuration as it is now, and changes of it for the cluster, or for one node.
+/// The routes that show the node's current configuration and change it, for the cluster or for one node.
 final class ConfigRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigRoutes.class);
 
@@ -78,7 +78,7 @@ final class ConfigRoutes {
         var who = body.path("who").asString("");
         if (SettingScope.parse(who).filter(scope -> scope.kind().hasQuotas()).isEmpty())
             throw Problem.wrongParameter(
-                    "'" + who + "' has no quotas", "who is user:NAME, client:ID, topic:NAME or group:NAME");
+                    "'" + who + "' is not a quota entity", "'who' must be user:NAME, client:ID, topic:NAME or group:NAME");
         var set = new TreeMap<String, String>();
         var removed = new ArrayList<String>();
         for (var limit : body.path("limits").properties()) {
@@ -95,7 +95,7 @@ final class ConfigRoutes {
         var remote =
                 new Address(request.remotePeer().host(), request.remotePeer().port());
         LOG.info(
-                "settings asked for scope={} set={} removed={} remote={}",
+                "settings change requested scope={} set={} removed={} remote={}",
                 scope,
                 change.set(),
                 change.removed(),
@@ -109,15 +109,15 @@ final class ConfigRoutes {
         if (answer.isEmpty())
             throw new Problem(
                     504,
-                    "No answer in time",
-                    "the leader of the first broker name did not answer: the settings may be changed, or not",
-                    "look at GET /v1/config, and try again if they are not");
+                    "Timed out",
+                    "the leader of the first broker name did not respond: the settings may or may not have" + " changed",
+                    "check GET /v1/config, and try again if they have not");
         if (answer.get().code() != ResponseCode.SUCCESS)
             throw new Problem(
                     answer.get().code() == ResponseCode.INVALID_PARAMETER ? 400 : 409,
                     "Settings not changed",
                     String.valueOf(answer.get().remark()),
-                    "GET /v1/config lists the keys, and which can be changed while the node runs");
+                    "GET /v1/config lists the keys and shows which can be changed at runtime");
     }
 
     /// Of the cluster's users only super users change settings. Others whom the node lets in are its operators.

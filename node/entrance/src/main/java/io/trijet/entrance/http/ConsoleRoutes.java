@@ -25,8 +25,8 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The console, a page for operators that every node serves, and the routes that it reads.
-/// `docs/http-api.md` has their parameters.
+/// The console, a web page for operators that every node serves, and the routes that it reads. `docs/http-api.md` has
+/// their parameters.
 final class ConsoleRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleRoutes.class);
     private static final PageFiles PAGE = new PageFiles("/io/trijet/entrance/http/console/", "private");
@@ -65,7 +65,7 @@ final class ConsoleRoutes {
         ControlApi.get(routing, "/console/assets/{name}", (request, response) -> {
             var name = request.path().pathParameters().get("name");
             if (!PAGE.asset(response, name))
-                throw new Problem(404, "No such file", "there is no " + name, "load /console again");
+                throw new Problem(404, "No such file", "file not found: " + name, "reload /console");
         });
         ControlApi.get(routing, "/login", this::login);
         ControlApi.get(routing, "/login/callback", logins::finish);
@@ -162,7 +162,7 @@ final class ConsoleRoutes {
         var rights = access(request);
         // After a 403 a browser would keep what was typed, and never ask again.
         if (!rights.mayRedrive() && !rights.mayChangeGroup())
-            throw new Problem(401, "Log in", rights.why(), "load /login again");
+            throw new Problem(401, "Log in", rights.why(), "reload /login");
         response.status(303).header(HeaderNames.LOCATION, "/console" + view).send();
     }
 
@@ -202,9 +202,9 @@ final class ConsoleRoutes {
         if (consumer.isEmpty() || id.isEmpty() || !times.isInt())
             throw Problem.wrongParameter(
                     "consumer, id or sentAgain is missing",
-                    "send {\"consumer\":\"GROUP\",\"id\":\"ID\",\"sentAgain\":0}, as GET /v1/console/dead-letters says");
+                    "send {\"consumer\":\"GROUP\",\"id\":\"ID\",\"sentAgain\":0}, with the values from GET" + " /v1/console/dead-letters");
         LOG.info(
-                "dead letter to be sent again group={} id={} remote={}",
+                "dead letter redrive requested group={} id={} remote={}",
                 consumer,
                 id,
                 request.remotePeer().host());

@@ -33,8 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Consumer groups for people: what each has yet to read, since when and why, and who is connected, in the whole
-/// cluster.
+/// Cluster-wide views of consumer groups for operators: each group's lag, its age and cause, and the connected clients.
 final class ConsumerGroups {
     /// For one page of the list: questions to members share their room with the requests that are forwarded for
     /// clients.
@@ -101,8 +100,8 @@ final class ConsumerGroups {
             throw new Problem(
                     404,
                     "No such group",
-                    "there is no consumer group '" + group + "'",
-                    "trijet group list, or GET /v1/console/consumers, lists them");
+                    "consumer group '" + group + "' does not exist",
+                    "trijet group list, or GET /v1/console/consumers, lists the groups");
     }
 
     private Questions questions(NodeView view, String group) {

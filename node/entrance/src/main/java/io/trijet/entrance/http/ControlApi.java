@@ -44,10 +44,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The control API: its HTTP server, and the routes that only read.
+/// The control API: its HTTP server and the read-only routes.
 ///
-/// Every answer is JSON that ends with a newline, or a table for `?format=table`; every refusal is a problem
-/// with a hint. `HEAD` works wherever `GET` does. `ControlChanges` has the routes that change something.
+/// Every response is JSON that ends with a newline, or a table for `?format=table`; every error is a problem with a
+/// hint. `HEAD` works wherever `GET` does. `ControlChanges` has the routes that change state.
 public final class ControlApi implements AutoCloseable {
     private static final int LONGEST_BODY = 64 * 1024;
     /// Maximum of open connections. A further one replaces one that waits for its peer.
@@ -148,7 +148,7 @@ public final class ControlApi implements AutoCloseable {
         get(routing, "/", ControlApi::front);
         get(routing, "/health/live", (_, response) -> live(response));
         get(routing, "/health/ready", (_, response) -> ready(response));
-        // HAProxy asks so unless it is told otherwise.
+        // HAProxy's health checks use OPTIONS by default.
         routing.options("/health/live", (_, response) -> live(response))
                 .options("/health/ready", (_, response) -> ready(response));
         get(
@@ -190,7 +190,7 @@ public final class ControlApi implements AutoCloseable {
 
     private void failed(ServerRequest request, ServerResponse response, Throwable fault) {
         failedRequests.report("HTTP " + request.path().path(), fault);
-        refuse(response, new Problem(500, "Internal error", String.valueOf(fault), "look at the node's log"));
+        refuse(response, new Problem(500, "Internal error", String.valueOf(fault), "see the node's log"));
     }
 
     /// Throws a `Problem` for a caller who may not read the page. True for a browser that has to log in first.
@@ -227,7 +227,7 @@ public final class ControlApi implements AutoCloseable {
                 e.status().code(),
                 e.status().reasonPhrase(),
                 String.valueOf(e.getMessage()),
-                "GET / lists what there is");
+                "GET / lists the routes");
     }
 
     /// A browser goes on to the console; a program gets the links.
@@ -277,7 +277,7 @@ public final class ControlApi implements AutoCloseable {
         var action = switch (request.query().first("action").orElse("get")) {
             case "get" -> Action.GET;
             case "update" -> Action.UPDATE;
-            default -> throw Problem.wrongParameter("the action is unknown", "get or update");
+            default -> throw Problem.wrongParameter("the action is unknown", "use get or update");
         };
         access.requireUser(request, OperatorAccess.toCluster(action));
         send(response, Map.of("allowed", true));

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// The routes of the control API that change something: POST requests with a JSON body that no web page of
-/// another site can send (`HttpAccess`).
+/// The routes of the control API that change state: POST requests with a JSON body, which a page of another site cannot
+/// send (`HttpAccess`).
 final class ControlChanges {
     private static final Logger LOG = LoggerFactory.getLogger(ControlChanges.class);
     /// Clients poll their routes every 30 s by default.
@@ -55,7 +55,7 @@ final class ControlChanges {
         var body = change(request);
         var shard = shard(body, "acceptDataLoss");
         boolean acceptDataLoss = body.path("acceptDataLoss").asBoolean(false);
-        LOG.info("promotion asked for broker={} acceptDataLoss={} remote={}", shard, acceptDataLoss, remote(request));
+        LOG.info("promotion requested broker={} acceptDataLoss={} remote={}", shard, acceptDataLoss, remote(request));
         var outcome = Problem.checked(
                 "GET /v1/replication lists the broker names", () -> queries.promote(shard, acceptDataLoss));
         switch (outcome) {
@@ -68,7 +68,7 @@ final class ControlChanges {
                         why,
                         acceptDataLoss
                                 ? "see the reason"
-                                : "resolve the reason, or accept the loss with acceptDataLoss true");
+                                : "fix the cause, or accept the loss with acceptDataLoss true");
         }
     }
 
@@ -77,7 +77,7 @@ final class ControlChanges {
         var shard = shard(body, "to");
         var to = body.path("to").asString("");
         if (to.isBlank()) throw Problem.wrongParameter("field 'to' is missing", "send for example {\"to\":\"n1\"}");
-        LOG.info("transfer asked for broker={} to={} remote={}", shard, to, remote(request));
+        LOG.info("leadership transfer requested broker={} to={} remote={}", shard, to, remote(request));
         var outcome = Problem.checked(
                 "GET /v1/replication lists broker names and nodes", () -> queries.transfer(shard, new NodeId(to)));
         switch (outcome) {
@@ -94,7 +94,7 @@ final class ControlChanges {
 
     private void finishUpgrade(ServerRequest request, ServerResponse response) {
         change(request);
-        LOG.info("end of the upgrade asked for remote={}", remote(request));
+        LOG.info("upgrade finish requested remote={}", remote(request));
         switch (queries.finishUpgrade()) {
             case UpgradeOutcome.Finished(int level) -> send(response, new UpgradeResult(level));
             case UpgradeOutcome.Unfinished(var why) ->
@@ -106,11 +106,11 @@ final class ControlChanges {
     private void relaxZones(boolean isRelaxed, ServerRequest request, ServerResponse response) {
         change(request);
         LOG.warn(
-                "acknowledgement in two zones is to be {} remote={}",
+                "request to set two-zone acknowledgement to {} remote={}",
                 isRelaxed ? "relaxed" : "enforced",
                 remote(request));
         queries.relaxZones(isRelaxed).ifPresent(why -> {
-            throw new Problem(409, "Not changed", why, "GET /v1/replication shows what is in force");
+            throw new Problem(409, "Not changed", why, "GET /v1/replication shows the current setting");
         });
         send(response, queries.zones());
     }
@@ -119,7 +119,7 @@ final class ControlChanges {
         change(request);
         LOG.info("the clock was confirmed remote={}", remote(request));
         queries.confirmClock().ifPresent(why -> {
-            throw new Problem(409, "Clock not confirmed", why, "correct the clock of this node, or of the others");
+            throw new Problem(409, "Clock not confirmed", why, "correct the clock of this node or of the other nodes");
         });
         send(response, new ClockResult(true));
     }
@@ -133,22 +133,22 @@ final class ControlChanges {
         return firstShard;
     }
 
-    /// Refuses a body with any other field: a misspelt one would be taken for one that is left out.
+    /// Rejects a body with any other field: a misspelt field would otherwise be treated as omitted.
     static void requireKnown(JsonNode body, String... fields) {
         for (var name : body.propertyNames())
             if (!List.of(fields).contains(name))
                 throw Problem.wrongParameter(
-                        "there is no field '" + name + "'", "the fields are " + String.join(", ", fields));
+                        "unknown field '" + name + "'", "the fields are " + String.join(", ", fields));
     }
 
     private void drain(ServerRequest request, ServerResponse response) {
         int lingerMillis = lingerMillis(change(request));
-        LOG.info("drain asked for lingerMillis={} remote={}", lingerMillis, remote(request));
+        LOG.info("drain requested lingerMillis={} remote={}", lingerMillis, remote(request));
         if (!queries.drain(Duration.ofMillis(lingerMillis)))
             throw new Problem(
                     409,
                     "Not drained",
-                    "no other node could take over the lead from this node within " + lingerMillis + " ms",
+                    "no other node could take over leadership from this node within " + lingerMillis + " ms",
                     "GET /v1/replication shows which nodes have caught up; without lingerMillis the node is drained"
                             + " anyway");
         send(response, new DrainResult(true));
@@ -160,7 +160,7 @@ final class ControlChanges {
         int millis = given.isInt() ? given.intValue() : -1;
         if (millis < 0 || millis > MAX_LINGER_MILLIS)
             throw Problem.wrongParameter(
-                    "lingerMillis is " + given, "give milliseconds from 0 to " + MAX_LINGER_MILLIS);
+                    "lingerMillis is " + given, "specify milliseconds from 0 to " + MAX_LINGER_MILLIS);
         return millis;
     }
 
@@ -193,7 +193,7 @@ final class ControlChanges {
         try {
             return bytes.length == 0 ? AnswerJson.MAPPER.createObjectNode() : AnswerJson.MAPPER.readTree(bytes);
         } catch (JacksonException e) {
-            throw Problem.wrongParameter("the body is not JSON: " + e.getOriginalMessage(), "send {} or the fields");
+            throw Problem.wrongParameter("the body is not valid JSON: " + e.getOriginalMessage(), "send a JSON object: {} or one with the route's fields");
         }
     }
 }

@@ -20,21 +20,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The messages that a consumer group failed with too often, and their return to it.
+/// The dead letters of a consumer group (messages that exhausted their retries), and their redrive.
 ///
-/// Sending one again stores a copy in the group's retry topic, in the same log: only this group gets it, with the
-/// topic it was sent to and a new count of tries. The dead letter stays. The copy names the dead letter that it was
-/// made from, so the log itself tells what was sent again, also after a crash: whoever asks says how often that
-/// was, and is refused if it was more often meanwhile. So a request that comes twice sends once.
+/// A redrive stores a copy in the group's retry topic, in the same log. Only this group receives it, with its original
+/// topic and a reset attempt count. The dead letter stays. The copy references its dead letter, so the log itself
+/// records every redrive, even across a crash. The caller passes the number of earlier redrives and is rejected if that
+/// number has changed, so a duplicate request redrives only once.
 final class DeadLetters {
-    /// Safe copies that this node sent and that the index may not show yet.
+    /// Redrives by this node that are safe but may not be in the index yet.
     private static final int MAX_REMEMBERED = 1000;
 
     private final ClusterQueries cluster;
     private final MessageLookup lookup;
     private final TopicReader reader;
     private final ReentrantLock sending = new ReentrantLock();
-    /// By dead letter: how often it was sent again. Guarded by `sending`.
+    /// The number of redrives of each dead letter. Guarded by `sending`.
     private final Map<String, Integer> sent = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
@@ -50,7 +50,7 @@ final class DeadLetters {
         reader = new TopicReader(node, cluster);
     }
 
-    /// A page of them, the newest first, each with the times at which it was sent again.
+    /// A page of dead letters, newest first, each with the times of its redrives.
     MessagePage page(String consumer, Optional<Position> last) {
         var topic = Names.deadLetterTopic(consumer);
         var read = last.isPresent() ? reader.before(topic, last.get()) : reader.newest(topic);
@@ -62,8 +62,8 @@ final class DeadLetters {
         return copies(consumer, letter.id(), letter.uniqueKey().orElse(""), letter.storedAtMillis());
     }
 
-    /// When copies of the dead letter were stored. What became of a copy that failed again are no copies: they have
-    /// been tried.
+    /// The times at which the dead letter was redriven. Retries of a redriven message do not count: their attempt
+    /// count is above zero.
     private List<Long> copies(String consumer, String id, String uniqueKey, long sinceMillis) {
         return lookup.withKey(Names.retryTopic(consumer), uniqueKey, sinceMillis).stream()
                 .map(MessageRow::message)
@@ -84,11 +84,12 @@ final class DeadLetters {
             if (before != times)
                 throw new Problem(
                         409,
-                        "Sent again already",
-                        "it was sent again " + before + " times, not " + times,
-                        "look at the dead letters again before you send it once more");
+                        "Already redriven",
+                        "the message was redriven " + before + " times, not " + times,
+                        "reload the dead letters before you redrive it again");
             var copy = send(consumer, id, letter);
-            // A copy that is not safe may be lost with its leader: it counts once the log shows it.
+            // A redrive that is not yet safe may be lost with its leader: it counts once it appears in the
+            // log.
             if (copy.isSafe()) sent.put(id, before + 1);
             return copy;
         } finally {
@@ -98,7 +99,7 @@ final class DeadLetters {
 
     StoredMessage find(String consumer, String id) {
         return Problem.checked(
-                        "give the id of a dead letter",
+                        "specify the id of a dead letter",
                         () -> cluster.find(MessageId.parse(id).physicalOffset()))
                 .filter(found -> found.topic().equals(Names.deadLetterTopic(consumer)))
                 .orElseThrow(() -> new Problem(
@@ -119,13 +120,13 @@ final class DeadLetters {
                         letter.bornHost().toAddress())
                 .orElseThrow(() -> new Problem(
                         504,
-                        "Outcome not known",
-                        "no answer came from the leader of " + shard + ", so the copy may be stored or not",
-                        "look at the dead letters again: they tell what was sent again"));
+                        "Outcome unknown",
+                        "the leader of " + shard + " did not respond, so the message may or may not have been redriven",
+                        "reload the dead letters: they show which were redriven"));
         boolean isSafe = answer.code() == ResponseCode.SUCCESS;
         if (!isSafe && !isStored(answer))
             throw new Problem(
-                    409, "Not sent again", String.valueOf(answer.remark()), "see the reason; nothing was stored");
+                    409, "Not redriven", String.valueOf(answer.remark()), "see the reason; nothing was stored");
         return new LetterCopy(topic, shard, isSafe);
     }
 

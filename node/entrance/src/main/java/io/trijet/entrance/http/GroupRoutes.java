@@ -28,11 +28,11 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/// The routes that reset, pause and resume a consumer group. They need `Update` on the cluster, or on the group and,
-/// for a reset, its topics: as RocketMQ's own requests do.
+/// The routes that reset, pause and resume a consumer group. Like RocketMQ's own requests, they need `Update` on the
+/// cluster, or on the group and, for a reset, its topics.
 ///
-/// A reset has two steps. The preview names an offset for each queue, and the reset sets exactly these: it never skips
-/// a message that came after the operator has looked, and may be repeated.
+/// A reset has two steps. The preview returns an offset for each queue, and the reset sets exactly those offsets. It
+/// therefore never skips a message that arrived after the preview, and it is idempotent.
 final class GroupRoutes {
     private static final String CONSUMER = "consumer";
 
@@ -55,7 +55,7 @@ final class GroupRoutes {
     /// The group of a request, once the caller may change it.
     private String group(ServerRequest request, JsonNode body, Collection<String> topics) {
         var group = text(body, CONSUMER)
-                .orElseThrow(() -> Problem.wrongParameter("consumer is missing", "name the consumer group"));
+                .orElseThrow(() -> Problem.wrongParameter("consumer is missing", "specify the consumer group"));
         access.checkGroupChange(request, group, topics);
         ConsumerGroups.require(node.requiredView(), group);
         return group;
@@ -69,7 +69,7 @@ final class GroupRoutes {
         var value = body.path(field);
         if (!value.isIntegralNumber() || !value.canConvertToLong() || value.longValue() < 0)
             throw Problem.wrongParameter(
-                    field + " is " + (value.isMissingNode() ? "missing" : value), "give a whole number from 0 on");
+                    field + " is " + (value.isMissingNode() ? "missing" : value), "specify a non-negative integer");
         return value.longValue();
     }
 
@@ -97,7 +97,7 @@ final class GroupRoutes {
             case "time" -> new Target.Time(number(body, "millis"));
             case "offset" -> new Target.Offset(number(body, "offset"));
             case String other ->
-                throw Problem.wrongParameter("to is '" + other + "'", "it is start, end, time or offset");
+                throw Problem.wrongParameter("to is '" + other + "'", "use start, end, time or offset");
         };
     }
 
@@ -108,7 +108,7 @@ final class GroupRoutes {
             throw new Problem(
                     409,
                     "Not reset",
-                    "group " + group + " broadcasts: each client keeps its own offsets",
+                    "group " + group + " is in broadcast mode: each client stores its own offsets",
                     "stop the client, delete its offsets in ~/.rocketmq_offsets, and start it with CONSUME_FROM_TIMESTAMP");
     }
 
@@ -125,8 +125,8 @@ final class GroupRoutes {
         var moves = body.path("queues").valueStream().map(this::move).toList();
         if (moves.isEmpty() || moves.size() > OffsetReset.MAX_QUEUES)
             throw Problem.wrongParameter(
-                    moves.size() + " queues are named",
-                    "give 1 to " + OffsetReset.MAX_QUEUES + " of those that POST /v1/console/reset-preview returns");
+                    moves.size() + " queues were specified",
+                    "specify 1 to " + OffsetReset.MAX_QUEUES + " of the queues that POST /v1/console/reset-preview returns");
         var group = group(
                 request,
                 body,
@@ -161,7 +161,7 @@ final class GroupRoutes {
     private Move move(JsonNode queue) {
         var shard = text(queue, "group").orElse("");
         if (node.known().config().shardNumber(shard) < 0)
-            throw Problem.wrongParameter("there is no broker name '" + shard + "'", "trijet broker list shows them");
+            throw Problem.wrongParameter("broker name '" + shard + "' does not exist", "trijet broker list shows them");
         return new Move(new MessageQueue(text(queue, "topic").orElse(""), shard, queueId(queue)), number(queue, "to"));
     }
 
@@ -169,7 +169,7 @@ final class GroupRoutes {
         var body = ControlChanges.uncheckedBody(access, request);
         ControlChanges.requireKnown(body, CONSUMER, "paused");
         var group = group(request, body, List.of());
-        if (!body.path("paused").isBoolean()) throw Problem.wrongParameter("paused is missing", "give true or false");
+        if (!body.path("paused").isBoolean()) throw Problem.wrongParameter("paused is missing", "specify true or false");
         boolean isPaused = body.path("paused").booleanValue();
         ChangeLog.describe(request, NodeEvents.Kind.GROUP, "group " + group + (isPaused ? " paused" : " resumed"));
         var shards = node.known().config().shards();
@@ -200,7 +200,7 @@ final class GroupRoutes {
             var answer = part.getValue().await();
             if (answer.filter(frame -> frame.code() == ResponseCode.SUCCESS).isPresent()) continue;
             if (answer.filter(frame -> !DeadLetters.isStored(frame)).isPresent()) rejectedCount++;
-            failed.add(part.getKey() + ": " + answer.map(Frame::remark).orElse("no answer in time"));
+            failed.add(part.getKey() + ": " + answer.map(Frame::remark).orElse("timed out"));
         }
         if (failed.isEmpty()) return;
         if (rejectedCount == parts.size())
@@ -208,7 +208,7 @@ final class GroupRoutes {
         throw new Problem(
                 504,
                 "Not finished",
-                failed.size() + " of " + parts.size() + " parts may not be done, such as " + failed.getFirst(),
-                "repeat the request: twice does no harm");
+                failed.size() + " of " + parts.size() + " parts may not have been applied, for example " + failed.getFirst(),
+                "retry the request: it is idempotent");
     }
 }

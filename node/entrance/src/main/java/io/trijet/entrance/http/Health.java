@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Health of a node, for people: what `/health/ready`, `trijet status`, the console and the metrics tell alike.
+/// The health of a node, as reported by `/health/ready`, `trijet status`, the console and the metrics.
 ///
-/// `reasons` say why clients should not be sent here; empty if the node is ready.
-/// `refusals` say what it refuses all the same, as sends when its disk is full; `troubles`,
-/// why it does not count in a shard. `warnings` need an operator, too, and keep no client from anything.
+/// `reasons` say why clients should not be sent here; empty if the node is ready. `refusals` list what it rejects even
+/// so, such as sends when its disk is full. `troubles` say why it does not count as a replica of a shard. `warnings`
+/// also need an operator's attention, but do not affect clients.
 public record Health(List<String> reasons, List<String> refusals, List<String> troubles, List<String> warnings) {
     public Health {
         reasons = List.copyOf(reasons);
@@ -67,9 +67,9 @@ public record Health(List<String> reasons, List<String> refusals, List<String> t
 
     private static String sentence(Refusal refusal, String shards) {
         return switch (refusal.kind()) {
-            case SENDS -> "sends to " + shards + " are refused here: " + refusal.why();
-            case SOME_SENDS -> "some sends to " + shards + " are refused: " + refusal.why();
-            case SOME_PULLS -> "some pulls from " + shards + " are refused here: " + refusal.why();
+            case SENDS -> "sends to " + shards + " are rejected on this node: " + refusal.why();
+            case SOME_SENDS -> "some sends to " + shards + " are rejected: " + refusal.why();
+            case SOME_PULLS -> "some pulls from " + shards + " are rejected on this node: " + refusal.why();
         };
     }
 }

@@ -30,9 +30,9 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Records the cluster's history on a thread of its own: each second what this node sees of leaders and members, and
-/// each `ClusterHistory.STEP` the totals and events of all members. So every node has the whole history, also that of a
-/// node that is dead now.
+/// Records the cluster's history on a dedicated thread: leaders and members as this node sees them every second, and
+/// the totals and events of all members every `ClusterHistory.STEP`. Every node therefore has the whole history,
+/// including that of nodes that have since died.
 final class HistoryRecorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryRecorder.class);
     private static final Duration LOOK = Duration.ofSeconds(1);

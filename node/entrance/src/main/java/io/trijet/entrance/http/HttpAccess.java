@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Decides who may use the control API: anybody, processes on this machine, who has the node's token, a user of the
-/// cluster with HTTP's basic authentication, or a person who logged in at a provider (`Logins`).
+/// Decides who may use the control API: anybody, processes on this machine, holders of the node's token, users of the
+/// cluster with HTTP basic authentication, or people logged in through an identity provider (`Logins`).
 ///
-/// A process on this machine is trusted, unless it is a proxy or `http-trust-local` is off. For other callers, changes
-/// and messages need the token, or a user who may `Update` the cluster; with `authentication = enforcing` all but the
-/// open pages needs a user who may `Get` it.
+/// A process on this machine is trusted, unless it is a proxy or `http-trust-local` is off. Other callers need the
+/// token, or a user with `Update` on the cluster, to make changes or read messages. With `authentication = enforcing`,
+/// everything except the public pages needs a user with `Get` on the cluster.
 final class HttpAccess {
     /// Asks the cluster's users.
     interface Users {
@@ -62,7 +62,7 @@ final class HttpAccess {
             "/v1/console/pause");
 
     private final AccessRule rule;
-    /// Names the token's file to who is refused.
+    /// Named in the error that a rejected caller gets.
     private final Path tokenFile;
     private final Callers callers;
     private final Policy policy;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Says why a consumer group is behind, as far as a broker can know it. Pure.
+/// Explains why a consumer group is lagging, as far as a broker can determine. Pure.
 final class LagCauses {
     /// Of each kind; the group's page lists all queues.
     private static final int MAX_NAMED = 3;
@@ -38,7 +38,7 @@ final class LagCauses {
     /// The most likely first; none for a group that keeps up.
     static List<LagCause> of(Facts group) {
         if (group.isPaused)
-            return List.of(new LagCause("paused", "The group is paused: it gets no messages until it is resumed."));
+            return List.of(new LagCause("paused", "The group is paused: it receives no messages until it is resumed."));
         boolean isBehind = group.queues.stream().anyMatch(queue -> queue.lag() > 0);
         if (group.clients.isEmpty())
             return isBehind
@@ -89,8 +89,7 @@ final class LagCauses {
     private static LagCause quota(NodeActivity.Throttled throttled) {
         return new LagCause(
                 "quota",
-                "A quota slows the group down: " + throttled.who() + " has " + throttled.quota() + " = "
-                        + throttled.limit() + ".");
+                "The group is throttled by a quota: " + throttled.who() + " has " + throttled.quota() + " = " + throttled.limit() + ".");
     }
 
     private static boolean stands(ConsumedQueue queue) {
@@ -104,13 +103,11 @@ final class LagCauses {
 
     private static LagCause blocked(ConsumedQueue queue) {
         var what = queue.retried() > 0
-                ? " has failed and is retried"
-                : " has not been finished for " + time(queue.standsMillis()) + ": it fails again and again, or "
-                        + queue.owner().orElse("its consumer") + " hangs on it";
+                ? " has failed and is being retried"
+                : " has been pending for " + time(queue.standsMillis()) + ": it fails repeatedly, or " + queue.owner().orElse("its consumer") + " is stuck on it";
         return new LagCause(
                 "ordered-queue-blocked",
-                "Queue " + queue.label() + " is consumed in order, and the message at offset " + queue.next() + what
-                        + ". " + (queue.lag() - 1) + " more wait behind it.");
+                "Queue " + queue.label() + " is consumed in order, and the message at offset " + queue.next() + what + ". " + (queue.lag() - 1) + " more are waiting behind it.");
     }
 
     /// A quota may keep a client from pulling for long.
@@ -131,8 +128,7 @@ final class LagCauses {
         return owner.isEmpty()
                 ? new LagCause(
                         "not-read",
-                        "No client has taken messages for " + time(longest.standsMillis()) + " from " + which
-                                + ": the consumers hang, or none is assigned to it.")
+                        "No client has received messages from " + which + " for " + time(longest.standsMillis()) + ": the consumers are stuck, or none is assigned to it.")
                 : new LagCause(
                         "client-stuck",
                         "Client " + owner + " is stuck: for " + time(longest.standsMillis())
@@ -145,12 +141,12 @@ final class LagCauses {
                 ? Optional.empty()
                 : Optional.of(new LagCause(
                         "retries",
-                        "Messages that have failed, or were not acknowledged in time, are retried: " + retried + "."));
+                        "Messages that failed or were not acknowledged in time are being retried: " + retried + "."));
     }
 
     private static LagCause pace(Rates rates) {
         var figures = String.format(
-                Locale.ROOT, "it gets %.1f messages a second, and %.1f are sent.", rates.delivered, rates.sent);
+                Locale.ROOT, "it consumes %.1f messages per second, and %.1f are produced.", rates.delivered, rates.sent);
         return rates.delivered > rates.sent
                 ? new LagCause("catching-up", "The group is catching up: " + figures)
                 : new LagCause("too-slow", "The group is slower than its producers: " + figures);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/// Limits how many requests are served at once whose answers can take megabytes of heap. For virtual threads only.
+/// Limits the number of concurrent requests whose responses can take megabytes of heap. For virtual threads only.
 ///
 /// Each kind of route has its own limit, so a slow backup delays neither the console nor the metrics.
 final class LargeAnswers {

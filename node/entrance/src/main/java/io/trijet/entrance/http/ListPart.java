@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/// Requested part of a long list: a part of the names, the order, and a page. Pure.
+/// The requested part of a long list: a name filter, a sort order and a page. Pure.
 ///
-/// `sort` is one of the list's fields, with `-` before it for the greatest first; empty for the list's own order.
+/// `sort` is one of the list's fields, prefixed with `-` for descending order; empty for the list's default order.
 record ListPart(String search, String sort, int from, int limit) {
     private static final String DOWN = "-";
 
@@ -19,8 +19,8 @@ record ListPart(String search, String sort, int from, int limit) {
         var order = orders.get(isDown ? sort.substring(DOWN.length()) : sort);
         if (order == null)
             throw Problem.wrongParameter(
-                    "there is no order '" + sort + "'",
-                    "sort by " + String.join(", ", orders.keySet()) + ", or with - before it for the greatest first");
+                    "unknown sort field '" + sort + "'",
+                    "sort by " + String.join(", ", orders.keySet()) + "; prefix the field with - for descending order");
         return rows.stream()
                 .sorted(isDown ? Collections.reverseOrder(order) : order)
                 .toList();

@@ -12,8 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The nodes of the cluster for those who want to change them: operators by HTTP, and new nodes that ask to join.
-/// What this node's configuration has against that is said here.
+/// The cluster's node list as offered for membership changes, to operators over HTTP and to new nodes that request to
+/// join. Reports when this node's configuration forbids such changes.
 public record ListedNodes(ServerConfig config, BrokerNode node) implements JoinRequests.Cluster {
     /// While nobody has changed them, those that the cluster was formed with, at the addresses that are configured.
     @Override
@@ -33,7 +33,7 @@ public record ListedNodes(ServerConfig config, BrokerNode node) implements JoinR
     public Optional<String> refusal() {
         return config.changes().areAllowed()
                 ? Optional.empty()
-                : Optional.of("the nodes are fixed here: voter-changes is off");
+                : Optional.of("membership changes are disabled on this node: voter-changes is off");
     }
 
     /// Host names may have to be looked up.

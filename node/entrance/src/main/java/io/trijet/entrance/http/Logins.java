@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// People who logged in at the provider of `oidc-issuer`, if there is one: who sent a request, the way of
-/// browsers to the provider and back, and the log-out.
+/// Login through the provider at `oidc-issuer`, if one is set: identifies the sender of a request, redirects browsers
+/// to the provider and back, and handles logout.
 final class Logins {
     static final String PAGE = "/login";
 
@@ -145,7 +145,7 @@ final class Logins {
     }
 
     private static Problem noProvider() {
-        return new Problem(404, "No log-in", "oidc-issuer is not set", "log in at " + PAGE);
+        return new Problem(404, "No log-in", "Login not configured", "log in at " + PAGE);
     }
 
     private Problem failed(ServerRequest request, LoginException e) {
@@ -154,7 +154,7 @@ final class Logins {
                 401,
                 "Not logged in",
                 String.valueOf(e.getMessage()),
-                "load " + PAGE + " to begin anew, or " + PAGE + "?user=true to log in as a user of the cluster");
+                "open " + PAGE + " to start again, or " + PAGE + "?user=true to log in as a user of the cluster");
     }
 
     private static void redirect(ServerResponse response, String location) {

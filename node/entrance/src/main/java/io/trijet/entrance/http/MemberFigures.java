@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The state of all members, whichever of them is asked. Each one's own figures come from itself, over the
-/// connections between members; how far replicas are, from the leader. What nobody told is null.
+/// The state of all members, available from any of them. Each member reports its own metrics over the member
+/// connections; replica positions come from the leader. Values that nobody reported are null.
 final class MemberFigures {
     private final ClusterQueries cluster;
     private final NodeView view;

@@ -14,10 +14,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Asks all members the same question at once, each about itself. Not for lanes: it waits for the answers.
+/// Sends the same request to all members in parallel; each reports on itself. Must not run on a lane, because it waits
+/// for the responses.
 ///
-/// Members that are down are not asked, nor are any others before the cluster's feature level says that they know
-/// these questions.
+/// Members that are down are skipped, and so are all other members until the cluster's feature level guarantees that
+/// they support these requests.
 record MemberSurvey(ClusterQueries cluster, NodeView view) {
     /// `answer` is empty if none came.
     record Reply<T>(String node, String shard, boolean leads, Optional<T> answer) {}

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Finds messages by id, by key, or by the time at which they were stored, as this node has them.
+/// Finds messages in this node's replicas by id, by key or by store time.
 ///
-/// An id is the place of a message (`offsetMsgId`), or the unique key that its producer gave it (`msgId`).
+/// An id is either the position of a message (`offsetMsgId`) or the unique key that its producer assigned (`msgId`).
 final class MessageLookup {
     private static final int MAX_FOUND = 32;
     private static final int MAX_TEXT = 64 * 1024;
@@ -43,8 +43,8 @@ final class MessageLookup {
         var topic = query.first("topic")
                 .filter(text -> !text.isBlank())
                 .orElseThrow(() -> Problem.wrongParameter(
-                        id.isPresent() ? "there is no message at '" + id.get() + "'" : "topic is missing",
-                        "name the topic too: only ids that hold a place (offsetMsgId) do without"));
+                        id.isPresent() ? "no message found at '" + id.get() + "'" : "topic is missing",
+                        "specify the topic too: only ids that contain a position (offsetMsgId) work without it"));
         var key = id.or(() -> query.first("key").map(String::strip).filter(text -> !text.isEmpty()));
         if (key.isPresent()) return page(withKey(topic, key.get(), 0));
         return page(listed(request, topic), MessageLookup::listed);

@@ -8,8 +8,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// One message for people, in the order in which the messages of a topic
-/// are listed.
+/// One message for display, in the order in which the messages of a topic are listed.
 record MessageRow(Position position, FoundMessage message) implements Comparable<MessageRow> {
     /// A message's place in its topic: by time, then by queue. `shard` is the number of a broker name.
     record Position(long millis, int shard, int queueId, long queueOffset) implements Comparable<Position> {
@@ -46,7 +45,7 @@ record MessageRow(Position position, FoundMessage message) implements Comparable
             } catch (NumberFormatException _) {
                 // Said below.
             }
-            throw Problem.wrongParameter("after is '" + text + "'", "give what 'next' of the page before says");
+            throw Problem.wrongParameter("after is '" + text + "'", "use the value of 'next' from the previous page");
         }
     }
 

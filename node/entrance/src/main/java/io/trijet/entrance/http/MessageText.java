@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads the beginning of a message's body for people. Pure.
+/// Renders the beginning of a message's body for display. Pure.
 final class MessageText {
     /// By their number in the message. Clients before RocketMQ 5 only know zlib, and give none.
     private static final List<String> COMPRESSIONS = List.of("zlib", "lz4", "zstd", "zlib");

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/// Follows one stored message for the console: which replicas have it, and which consumer groups got it.
+/// Traces one stored message for the console: which replicas have it, and which consumer groups received it.
 record MessageTracer(NodeQueries node, ClusterQueries cluster, MessageLookup lookup, ConsumerGroups consumers) {
     StoredMessage find(String id) {
         return Problem.checked(
-                        "give the id of a message's place (offsetMsgId)",
+                        "specify a message id that contains a position (offsetMsgId)",
                         () -> cluster.find(MessageId.parse(id).physicalOffset()))
                 .orElseThrow(() -> new Problem(
                         404, "No such message", "there is no message " + id, "retention may have deleted it"));

@@ -42,7 +42,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Sends queries to the node and waits for the answers, each with a deadline. For virtual threads only.
+/// Sends queries to the node and waits for the results, each with a deadline. For virtual threads only.
 public final class NodeQueries implements HttpAccess.Users {
     private static final Duration QUICK = Duration.ofSeconds(1);
     private static final Duration LONG = Duration.ofSeconds(30);
@@ -223,15 +223,15 @@ public final class NodeQueries implements HttpAccess.Users {
         return required(LONG, answer -> known().checkpoint(shard, answer));
     }
 
-    /// Refuses to speak of messages that only other nodes keep.
+    /// Rejects queries about a shard of which this node has no replica.
     void requireKept(String shard) {
         var others = known().keptElsewhere(shard);
         if (others.isEmpty()) return;
         throw new Problem(
                 409,
                 "Kept elsewhere",
-                "this node keeps no messages of " + shard,
-                "ask one of these: " + others.stream().map(NodeId::name).collect(Collectors.joining(", ")));
+                "this node has no replica of " + shard,
+                "use one of these nodes: " + others.stream().map(NodeId::name).collect(Collectors.joining(", ")));
     }
 
     @Override
@@ -279,7 +279,7 @@ public final class NodeQueries implements HttpAccess.Users {
     private static <T> T required(Duration timeout, Consumer<QueryCaller<T>> question) {
         return ask(timeout, question)
                 .orElseThrow(() -> new Problem(
-                        504, "No answer in time", "the node did not answer within " + timeout, "look at its log"));
+                        504, "Timed out", "the node did not respond within " + timeout, "see its log"));
     }
 
     private static <T> Optional<T> ask(Duration timeout, Consumer<QueryCaller<T>> question) {

@@ -9,9 +9,8 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 
-/// The names by which people call this node's machine: those in its configuration, and its host name. Each also with
-/// the domains in which this machine looks up short names, as `mq1.example.com`, or as a pod of Kubernetes is called in
-/// full.
+/// The host names of this node's machine: those in its configuration, and the machine's own. Each is also qualified
+/// with the machine's DNS search domains, as in `mq1.example.com` or the fully qualified name of a Kubernetes pod.
 final class OwnHostNames {
     private static final Path KERNEL_NAME = Path.of("/proc/sys/kernel/hostname");
     private static final Path RESOLVER = Path.of("/etc/resolv.conf");

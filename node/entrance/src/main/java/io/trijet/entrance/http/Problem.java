@@ -5,7 +5,7 @@ import io.trijet.api.answer.ProblemDetails;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
-/// An error response as in RFC 9457 (problem details), with a hint what to do.
+/// An error response as in RFC 9457 (problem details), with a hint on what to do.
 final class Problem extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -30,7 +30,7 @@ final class Problem extends RuntimeException {
         return new Problem(400, "Wrong parameter", detail, hint);
     }
 
-    /// The answer; a wrong parameter if it is refused as an illegal argument.
+    /// Returns the result, and turns an illegal argument into a wrong-parameter problem.
     static <T> T checked(String hint, Supplier<T> answer) {
         try {
             return answer.get();
@@ -41,7 +41,7 @@ final class Problem extends RuntimeException {
 
     /// A query threw on a lane, which has logged the exception.
     static Problem failedQuery() {
-        return new Problem(500, "Internal error", "the node failed to read this", "look at the node's log");
+        return new Problem(500, "Internal error", "the node failed to run the query", "see the node's log");
     }
 
     static Problem notYet() {
@@ -53,15 +53,14 @@ final class Problem extends RuntimeException {
         return new Problem(
                 401,
                 "Token needed",
-                "this caller is not trusted as a local one, so it needs a user of the cluster, or the token in " + file,
-                "curl -u USER, or curl -u \":$(cat '" + file + "')\"; trijet finds the token by itself on the node's"
-                        + " machine, and the user in TRIJET_CREDENTIALS",
+                "this caller is not trusted as local, so it must authenticate as a user of the cluster" + " or with the token in " + file,
+                "curl -u USER, or curl -u \":$(cat '" + file + "')\"; trijet reads the token automatically on the node's machine, and the user from" + " TRIJET_CREDENTIALS",
                 file.toString());
     }
 
     /// The caller gave a user and its secret.
     static Problem denied(String why) {
-        return new Problem(403, "Denied", why, "trijet user and trijet acl show and change what users may do");
+        return new Problem(403, "Denied", why, "use trijet user and trijet acl to show and change permissions");
     }
 
     int status() {

@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Facts about this process that do not depend on its broker. `addresses` are those that were bound, or that
-/// clients are told: broker, namesrv, member, http.
+/// Facts about this process that do not depend on its broker. `addresses` are the bound or advertised addresses:
+/// broker, namesrv, member, http.
 public record ProcessFacts(
         ServerConfig config, long pid, String version, Instant startedAt, Map<String, String> addresses) {
     private static final String UNPACKAGED = "dev";

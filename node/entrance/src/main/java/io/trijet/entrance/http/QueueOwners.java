@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 
-/// Which client of a consumer group has each queue, from what the replicas have seen. Pure.
+/// The assignment of queues to the clients of a consumer group, inferred from what the replicas have seen. Pure.
 ///
-/// Clients divide the queues among themselves and tell no broker. So the owner is the connected client that holds the
-/// queue's lock, or else the one that pulled it last, at any replica.
+/// Clients rebalance among themselves without notifying a broker. The owner is therefore the connected client that
+/// holds the queue's lock, or else the one that last pulled from it, at any replica.
 final class QueueOwners {
     /// `standsMillis` is as the leader has counted it.
     record Ownership(Optional<String> client, boolean isLocked, long standsMillis) {}

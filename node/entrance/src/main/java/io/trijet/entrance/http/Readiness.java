@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 
 /// Decides from a node's latest view whether it is ready. Pure.
 ///
-/// Ready means that clients may be sent here, and that another node may be stopped. So every shard must have a
-/// leader that this node knows, and this node must have been in sync in each shard since it started. A short
-/// election changes nothing: requests wait for the next leader.
+/// Ready means that clients may be sent here, and that another node may be stopped. So this node must know a leader for
+/// every shard, and must have been in sync in each shard at some point since it started. A short election does not
+/// affect readiness: requests wait for the next leader.
 final class Readiness {
     /// Longest time of an election between running nodes.
     static final Duration ELECTION = Duration.ofSeconds(2);
@@ -34,10 +34,10 @@ final class Readiness {
         if (known.drained()) return List.of("the node was drained: restart it to serve clients again");
         if (trouble.isPresent() && known.shutBecause().isEmpty()) return List.of(trouble.get());
         var reasons = new ArrayList<String>();
-        known.shutBecause().ifPresent(why -> reasons.add("clients are refused: " + why));
+        known.shutBecause().ifPresent(why -> reasons.add("clients are rejected: " + why));
         for (var shard : known.shards()) reason(shard.replication(), leaderless).ifPresent(reasons::add);
         if (reasons.isEmpty() && !known.serving())
-            return List.of("the node does not serve clients while it starts, catches up or stops: wait");
+            return List.of("the node does not serve clients while it is starting, catching up or stopping: wait");
         return reasons;
     }
 
@@ -54,31 +54,22 @@ final class Readiness {
         boolean isLost = leaderless.contains(shard.shard()) || !shard.hasCaughtUp();
         if (shard.leader().isEmpty() && isLost) return Optional.of(shard.shard() + " has no leader: " + remedy(shard));
         if (shard.hasCaughtUp()) return Optional.empty();
-        return Optional.of(shard.shard() + " has not been in sync on this node since it started, "
-                + own(shard).lagBytes() + " bytes are missing: wait, and stop no other node meanwhile");
+        return Optional.of(shard.shard() + " has not been in sync on this node since it started and is " + own(shard).lagBytes() + " bytes behind: wait, and do not stop another node meanwhile");
     }
 
     private static String remedy(ReplicationView shard) {
         if (!shard.recovery().conflict().isEmpty()) return shard.recovery().conflict();
         if (shard.mode() != ReplicationMode.RAFT)
-            return "start the node that led it last. Only if that is lost, make another its leader with 'trijet promote"
-                    + " NODE'";
+            return "start the node that was its last leader. Only if that node is lost, promote another" + " with 'trijet promote NODE'";
         boolean isLearner = own(shard).role().equals("learner");
         if (isLearner && !shard.voters().now().contains(shard.self()))
-            return "this node follows it without a vote, and a majority of those that have one elects a leader as soon as"
-                    + " they hear each other: start "
-                    + new TreeSet<>(shard.voters().now()) + " if they do not run";
+            return "this node is not one of its voters. A majority of the voters elects a leader as soon as" + " they can reach each other: start " + new TreeSet<>(shard.voters().now()) + " if they are not running";
         if (isLearner)
-            return "this node has no vote, because its data directory is new or was replaced by another. Start all nodes"
-                    + " with the data directories that they used last: it gets a vote once those that have one elect a"
-                    + " leader. Delete none; if all nodes run and say this, see recovery.md in the documentation";
+            return "this node is not a voter, because its data directory is new or was replaced. Start all" + " nodes with the data directories that they last used: this node becomes a voter once" + " the voters elect a leader. Do not delete any data directory; if all nodes are running" + " and report this, see recovery.md in the documentation";
         var silent = silent(shard);
         if (silent.isEmpty())
-            return "this node hears all others, and they elect one as soon as a majority answers in time: if this lasts,"
-                    + " the machines or their disks are overloaded";
-        return "a majority of its voters elects one as soon as they hear each other. Not heard here: " + silent
-                + ". Start them if they do not run; if they do, the machines or the network between them are overloaded."
-                + " If a majority is lost for good, see 'trijet recover --help'";
+            return "this node can reach all others, and a leader is elected as soon as a majority responds" + " in time: if this persists, the machines or their disks are overloaded";
+        return "a majority of its voters elects a leader as soon as they can reach each other." + " Unreachable from this node: " + silent + ". Start them if they are not running; if they are, the machines or the network between" + " them are overloaded. If a majority is permanently lost, see 'trijet recover --help'";
     }
 
     /// The other nodes that are not known to be alive, and since when.
@@ -93,6 +84,6 @@ final class Readiness {
         return shard.replicas().stream()
                 .filter(replica -> replica.node().equals(shard.self()))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("no row of " + shard.self()));
+                .orElseThrow(() -> new IllegalStateException("no row for " + shard.self()));
     }
 }

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/// `/v1/recovery`: `GET` says what a forced recovery would do, and `POST` carries it out on this node.
+/// `/v1/recovery`: `GET` previews a forced recovery, and `POST` performs it on this node.
 final class RecoveryRoute {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryRoute.class);
 
@@ -44,7 +44,7 @@ final class RecoveryRoute {
         var wish = new RecoveryWish(false, flag(body, "acceptDataLoss"), flag(body, "keepThisSide"));
         var shards = shards(body.path("brokerNames"));
         LOG.warn(
-                "forced recovery asked for brokers={} acceptDataLoss={} keepThisSide={} remote={}",
+                "forced recovery requested brokers={} acceptDataLoss={} keepThisSide={} remote={}",
                 shards,
                 wish.acceptsDataLoss(),
                 wish.keepsThisSide(),
@@ -67,7 +67,7 @@ final class RecoveryRoute {
     private static boolean flag(JsonNode body, String field) {
         var given = body.path(field);
         if (!given.isMissingNode() && !given.isBoolean())
-            throw Problem.wrongParameter(field + " is " + given, "give true or false");
+            throw Problem.wrongParameter(field + " is " + given, "specify true or false");
         return given.asBoolean(false);
     }
 

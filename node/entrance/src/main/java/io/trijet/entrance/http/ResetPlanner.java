@@ -16,7 +16,8 @@ import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// Works out where a reset would put a consumer group, and what it would skip or get again. Changes nothing.
+/// Computes the offsets to which a reset would move a consumer group, and what the group would skip or receive again.
+/// Read-only.
 record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
     /// Where the group is to go on.
     sealed interface Target {
@@ -62,9 +63,8 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
             throw new Problem(
                     404,
                     "No such queue",
-                    "group " + group + " consumes no such queue",
-                    "trijet group describe " + group
-                            + " lists its queues; name the topic for a group that has not consumed yet");
+                    "group " + group + " does not consume such a queue",
+                    "trijet group describe " + group + " lists its queues; specify the topic for a group that has not consumed yet");
         return new OffsetReset(group, resets);
     }
 
@@ -113,7 +113,7 @@ record ResetPlanner(NodeQueries node, ClusterQueries cluster) {
         return new Problem(
                 503,
                 "No answer",
-                "the leader of " + shard + " does not answer; nothing was changed",
-                "trijet status shows whether it has one");
+                "the leader of " + shard + " is not responding; nothing was changed",
+                "trijet status shows whether it has a leader");
     }
 }

@@ -9,7 +9,7 @@ import io.trijet.shard.retention.RetentionAgreement;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Works out what a change of settings would delete, and changes nothing. For virtual threads only.
+/// Computes what a change of settings would delete, without applying it. For virtual threads only.
 final class SettingsPreview {
     private SettingsPreview() {}
 
@@ -17,7 +17,7 @@ final class SettingsPreview {
         var node = queries.known();
         var scope = SettingScope.parse(scopeText)
                 .orElseThrow(() -> Problem.wrongParameter(
-                        "there is no scope '" + scopeText + "'", "a scope is written " + SettingScope.FORMS));
+                        "invalid scope '" + scopeText + "'", "a scope has the form " + SettingScope.FORMS));
         var retention = node.retention();
         var after = Problem.checked("GET /v1/config lists the keys", () -> retention.after(scope, change));
         var shortened = shortened(retention.agreement(), after);

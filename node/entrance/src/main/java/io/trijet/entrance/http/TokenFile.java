@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A file in the data directory with the access token of the control API. Only the
-/// node's user can read it, and whoever can is trusted. Created once.
+/// A file in the data directory with the access token of the control API. Only the node's user can read it, and any
+/// caller that presents the token is trusted. Created once.
 record TokenFile(Path path, AccessToken token) {
     /// `ApiAccess` of our programs reads the file of this name.
     static final String NAME = "http-token";
@@ -41,7 +41,7 @@ record TokenFile(Path path, AccessToken token) {
             write(data, text);
         } catch (IOException e) {
             LOG.error(
-                    "no access token, all changes over HTTP from other machines are refused file={} reason=\"{}\"",
+                    "no access token, all changes over HTTP from other machines are rejected file={}" + " reason=\"{}\"",
                     path,
                     e.toString());
         }

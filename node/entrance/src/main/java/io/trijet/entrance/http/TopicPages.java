@@ -25,7 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 
-/// Topics for people: a list to search in, and one topic with its queues and consumer groups. Pure.
+/// The console's views of topics: a searchable list, and one topic with its queues and consumer groups. Pure.
 final class TopicPages {
     private TopicPages() {}
 
@@ -71,7 +71,7 @@ final class TopicPages {
         return Names.isSystemTopic(topic) || Names.groupOf(topic).isPresent();
     }
 
-    /// `rangesOf` tells what the topic's queues have in a shard, if that is known.
+    /// `rangesOf` returns the ranges of the topic's queues in a shard, if known.
     static TopicPage one(
             NodeView view,
             String name,
@@ -81,7 +81,7 @@ final class TopicPages {
                 .filter(known -> known.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        404, "No such topic", "there is no topic '" + name + "'", "GET /v1/console/topics lists them"));
+                        404, "No such topic", "topic '" + name + "' does not exist", "GET /v1/console/topics lists them"));
         var queues = new ArrayList<TopicQueue>();
         var volume = TopicVolume.NOTHING;
         for (var shard : view.shards()) {

@@ -11,8 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Lists the messages of a topic over all its queues in the order of time, a page at a time: as this node has them,
-/// also without a leader, and as the leader has them where only other nodes keep them.
+/// Lists the messages of a topic across all its queues in time order, a page at a time. Reads from this node's
+/// replicas, even without a leader, and from the leader for shards without a local replica.
 final class TopicReader {
     static final int PAGE = 20;
     private static final int MAX_TEXT = 2048;
@@ -65,7 +65,7 @@ final class TopicReader {
         return new Page(List.copyOf(rows), isMore ? Optional.of(rows.getLast().position()) : Optional.empty());
     }
 
-    /// One more than a page has, if there are so many: that tells whether there is another page.
+    /// Up to one row more than a page holds, to determine whether there is another page.
     private List<MessageRow> rows(String shard, int number, QueueKey queue, Position last, boolean isBackwards) {
         var found = new ArrayList<MessageRow>();
         var start = start(number, queue.queueId(), last, isBackwards);

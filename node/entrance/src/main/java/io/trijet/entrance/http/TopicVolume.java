@@ -5,7 +5,7 @@ import io.trijet.broker.view.NodeView;
 import io.trijet.broker.view.NodeView.ShardView;
 import java.util.Optional;
 
-/// How many messages of a topic are kept, and about how large they are: empty until that is known. Pure.
+/// The number of retained messages of a topic and their approximate size; empty until known. Pure.
 record TopicVolume(long messages, Optional<Long> bytes) {
     static final TopicVolume NOTHING = new TopicVolume(0, Optional.of(0L));
 

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/// Traffic of the last day by topic, sender or consumer group: what all members counted, whichever led meanwhile.
+/// Traffic of the last day by topic, sender or consumer group, summed over all members so that leader changes do not
+/// affect it.
 final class TrafficPages {
     private static final Map<String, Function<DayTraffic, List<Row>>> KINDS = new TreeMap<>(
             Map.of("topic", DayTraffic::topics, "sender", DayTraffic::senders, "consumer", DayTraffic::consumers));
@@ -30,7 +31,7 @@ final class TrafficPages {
         var kind = KINDS.get(by);
         if (kind == null)
             throw Problem.wrongParameter(
-                    "there is no traffic by '" + by + "'", "by is " + String.join(", ", KINDS.keySet()));
+                    "traffic cannot be grouped by '" + by + "'", "by is " + String.join(", ", KINDS.keySet()));
         var missing = new TreeSet<String>();
         var sums = new HashMap<String, Row>();
         for (var question : ask(cluster, view)) {

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/// Which nodes the cluster has and which vote (`raft`), and the wish to change that.
+/// The routes that list and change the cluster's nodes and voters (`raft`).
 final class VoterRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(VoterRoutes.class);
 
@@ -85,7 +85,7 @@ final class VoterRoutes {
         return nodes.stream().map(NodeId::name).sorted().toList();
     }
 
-    /// A wish that holds already changes nothing, so it may be sent again.
+    /// A change that is already in effect does nothing, so the request may be retried.
     private void change(ServerRequest request, ServerResponse response) {
         var body = ControlChanges.body(access, request);
         ControlChanges.requireKnown(body, "nodes", "coming", "leaving", "left", "copies", "racks", "dryRun");
@@ -100,7 +100,7 @@ final class VoterRoutes {
                     409,
                     "Nodes not changed",
                     why,
-                    "set voter-changes = true in this node's configuration and restart it, or ask another node");
+                    "set voter-changes = true in this node's configuration and restart it, or use another" + " node");
         });
         var coming = coming(body.path("coming").asString(""), before);
         requireKnown(voters, before, coming.keySet());
@@ -147,7 +147,7 @@ final class VoterRoutes {
 
     private static void refuse(Optional<String> refusal) {
         refusal.ifPresent(why -> {
-            throw new Problem(409, "Nodes not changed", why, "GET /v1/voters shows who votes");
+            throw new Problem(409, "Nodes not changed", why, "GET /v1/voters lists the voters");
         });
     }
 
@@ -168,7 +168,7 @@ final class VoterRoutes {
             coming.forEach(config.get().memberAddresses()::check);
         } catch (IllegalArgumentException e) {
             throw Problem.wrongParameter(
-                    "field 'coming' is wrong: " + e.getMessage(), "send for example \"coming\":\"n3@10.0.0.4:10912\"");
+                    "field 'coming' is invalid: " + e.getMessage(), "send for example \"coming\":\"n3@10.0.0.4:10912\"");
         }
         for (var listed : before.present()) coming.remove(listed.node());
         return coming;
@@ -182,8 +182,8 @@ final class VoterRoutes {
             throw new Problem(
                     409,
                     "Nodes not changed",
-                    "there is no node " + names(unknown),
-                    "name the address where the other members reach it, in 'coming'");
+                    "unknown node " + names(unknown),
+                    "specify in 'coming' the address at which the other nodes can reach it");
     }
 
     private static Map<NodeId, String> racks(JsonNode named, NodeList nodes) {
@@ -191,7 +191,7 @@ final class VoterRoutes {
         for (var each : named.properties()) {
             var rack = each.getValue().asString("");
             NodeList.Listed.faultOfRack(rack).ifPresent(fault -> {
-                throw Problem.wrongParameter("field 'racks' is wrong: " + fault, "send for example {\"n0\":\"eu-1a\"}");
+                throw Problem.wrongParameter("field 'racks' is invalid: " + fault, "send for example {\"n0\":\"eu-1a\"}");
             });
             racks.put(new NodeId(each.getKey()), rack);
         }

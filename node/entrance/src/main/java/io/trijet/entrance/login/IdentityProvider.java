@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An OpenID Connect provider: its endpoints, and the tokens that it issues. Any thread; calls block.
 ///
-/// Its discovery document is read at the first use and kept; its keys are read again when a token has another one.
-/// Nimbus's SDK writes the requests and parses the responses, and `ProviderClient` carries them.
+/// Its discovery document is fetched on first use and cached; its keys are fetched again when a token uses an unknown
+/// key. The Nimbus SDK builds the requests and parses the responses, and `ProviderClient` sends them.
 final class IdentityProvider {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration PAUSE = Duration.ofSeconds(5);
@@ -66,7 +66,7 @@ final class IdentityProvider {
             // `OIDCTokenResponse` would require an access token, which a log-in does not use.
             return JWTParser.parse(JSONObjectUtils.getString(JSONObjectUtils.parse(body), "id_token"));
         } catch (IOException e) {
-            throw new LoginException("the provider did not take the code: " + e.getMessage(), e);
+            throw new LoginException("the provider rejected the authorization code: " + e.getMessage(), e);
         } catch (ParseException | java.text.ParseException e) {
             throw new LoginException("the provider's response has no ID token: " + e.getMessage(), e);
         }
@@ -91,9 +91,9 @@ final class IdentityProvider {
     private Discovered discovered() throws LoginException {
         var before = discovered;
         if (before != null) return before;
-        // Whoever sends a wrong token could otherwise let the node ask for each.
+        // Otherwise every invalid token would trigger a request to the provider.
         if (clock.instant().isBefore(nextTry))
-            throw new LoginException("the provider " + settings.issuer() + " did not answer a moment ago");
+            throw new LoginException("the provider " + settings.issuer() + " did not respond to a recent request");
         try {
             var found = discover();
             discovered = found;
@@ -101,7 +101,7 @@ final class IdentityProvider {
         } catch (IOException | ParseException | IllegalArgumentException e) {
             nextTry = clock.instant().plus(PAUSE);
             throw new LoginException(
-                    "the provider " + settings.issuer() + " does not say how to log in: " + e.getMessage(), e);
+                    "cannot get the discovery document of the provider " + settings.issuer() + ": " + e.getMessage(), e);
         }
     }
 
@@ -112,7 +112,7 @@ final class IdentityProvider {
         document.keySet().retainAll(USED_FIELDS);
         var metadata = AuthorizationServerMetadata.parse(document);
         if (!metadata.getIssuer().equals(issuer))
-            throw new IOException("it calls itself '" + metadata.getIssuer() + "', and oidc-issuer has to be the same");
+            throw new IOException("its issuer is '" + metadata.getIssuer() + "', and oidc-issuer must match it");
         return new Discovered(
                 checked("authorization_endpoint", metadata.getAuthorizationEndpointURI()),
                 checked("token_endpoint", metadata.getTokenEndpointURI()),

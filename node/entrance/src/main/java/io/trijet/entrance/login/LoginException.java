@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.entrance.login;
 
-/// Says why somebody is not logged in.
+/// A failed login, with the reason.
 public final class LoginException extends Exception {
     private static final long serialVersionUID = 1;
 

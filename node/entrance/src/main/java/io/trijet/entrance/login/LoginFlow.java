@@ -31,10 +31,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Leads a browser to the provider and back (OpenID Connect's authorization code flow, with PKCE), and knows who
-/// it is afterwards by a cookie. Any thread; calls may wait for the provider.
+/// Redirects a browser to the provider and back (OpenID Connect's authorization code flow, with PKCE), and afterwards
+/// identifies it by a cookie. Any thread; calls may wait for the provider.
 ///
-/// Nodes keep nothing of it: what is to be known again is sealed in the browser's cookies.
+/// Nodes keep no session state: all of it is sealed in the browser's cookies.
 public final class LoginFlow {
     /// Where the provider sends the browser back to.
     public static final String CALLBACK = "/login/callback";
@@ -99,7 +99,7 @@ public final class LoginFlow {
         try {
             return new URI(origin + CALLBACK);
         } catch (URISyntaxException e) {
-            throw new LoginException("the header Host is malformed: " + Excerpt.of(origin), e);
+            throw new LoginException("the Host header is malformed: " + Excerpt.of(origin), e);
         }
     }
 
@@ -108,13 +108,12 @@ public final class LoginFlow {
         var known = begun.open(cookie, clock.instant())
                 .map(text -> JsonMapper.shared().readValue(text, Begun.class))
                 .filter(each -> MessageDigest.isEqual(bytes(each.state), bytes(state)))
-                .orElseThrow(() -> new LoginException("this browser did not begin this log-in here, or more than "
-                        + PATIENCE.toMinutes() + " minutes ago"));
-        if (code.isBlank()) throw new LoginException("the provider sent no code");
+                .orElseThrow(() -> new LoginException("this login was not started here by this browser, or was started more than " + PATIENCE.toMinutes() + " minutes ago"));
+        if (code.isBlank()) throw new LoginException("the provider sent no authorization code");
         var claims = provider.claims(provider.idToken(new AuthorizationCodeGrant(
                 new AuthorizationCode(code), callback(origin), new CodeVerifier(known.verifier))));
         if (!known.nonce.equals(claims.getClaim("nonce")))
-            throw new LoginException("the token belongs to another log-in");
+            throw new LoginException("the token belongs to another login");
         var person = person(claims);
         return new Finished(person, known.view, cookie(person));
     }
@@ -122,7 +121,7 @@ public final class LoginFlow {
     /// The failure for a browser that is back with an error in place of a code (RFC 6749 4.1.2.1).
     public static LoginException rejection(String error, String description) {
         return new LoginException(
-                "the provider says: " + Excerpt.of(description.isBlank() ? error : error + ": " + description));
+                "the provider returned an error: " + Excerpt.of(description.isBlank() ? error : error + ": " + description));
     }
 
     private Person person(JWTClaimsSet claims) {
@@ -152,7 +151,7 @@ public final class LoginFlow {
 
     /// Who keeps this cookie; empty if nobody is logged in.
     public Optional<Person> ofCookie(String cookie) {
-        var unknown = "the claim '" + settings.rolesClaim() + "' was read at the log-in";
+        var unknown = "the claim '" + settings.rolesClaim() + "' was read at login";
         return session.open(cookie, clock.instant())
                 .map(text -> JsonMapper.shared().readValue(text, Session.class))
                 .map(kept -> new Person(kept.name, kept.roles, Objects.requireNonNullElse(kept.claim, unknown)));

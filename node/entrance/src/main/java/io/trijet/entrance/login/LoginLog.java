@@ -9,10 +9,10 @@ import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs who logged in with which roles, who logged out, and why a log-in or a token was rejected. Any thread.
+/// Logs who logged in with which roles, who logged out, and why a login or a token was rejected. Any thread.
 ///
-/// A caller can repeat a request at will, so at most `MAX_LINES` lines of that kind are written in each period, and
-/// then how many were left out. Successful log-ins are all written.
+/// A caller can repeat a request at will, so at most `MAX_LINES` such lines are written in each period, followed by the
+/// number suppressed. Successful logins are always logged.
 public final class LoginLog {
     static final int MAX_LINES = 20;
     static final Duration PERIOD = Duration.ofSeconds(10);
@@ -61,7 +61,7 @@ public final class LoginLog {
     public void tokenWithoutRoles(Person person, String remote) {
         if (mayWrite())
             log.warn(
-                    "bearer token gives no role user=person:{} remote={} claim=\"{}\"",
+                    "bearer token grants no role user=person:{} remote={} claim=\"{}\"",
                     person.name(),
                     remote,
                     person.claim());
@@ -70,7 +70,7 @@ public final class LoginLog {
     private synchronized boolean mayWrite() {
         var now = clock.instant();
         if (Duration.between(periodStart, now).abs().compareTo(PERIOD) >= 0) {
-            if (lineCount > MAX_LINES) log.warn("lines about log-ins left out count={}", lineCount - MAX_LINES);
+            if (lineCount > MAX_LINES) log.warn("login log lines suppressed count={}", lineCount - MAX_LINES);
             periodStart = now;
             lineCount = 0;
         }

@@ -3,7 +3,7 @@ package io.trijet.entrance.login;
 
 import java.util.List;
 
-/// Somebody for whom the provider vouches. The name is for people to read: only the roles permit anything.
+/// A person authenticated by the provider. The name is for display only: permissions come from the roles.
 ///
 /// `claim` says which claim of the token was read for the roles, and what it held.
 public record Person(String name, List<String> roles, String claim) {
@@ -13,6 +13,6 @@ public record Person(String name, List<String> roles, String claim) {
 
     /// A sentence that explains a denial.
     public String explanation() {
-        return (roles.isEmpty() ? "No role of this cluster" : "Roles " + Excerpt.of(roles)) + ": " + claim + ".";
+        return (roles.isEmpty() ? "No role in this cluster" : "Roles " + Excerpt.of(roles)) + ": " + claim + ".";
     }
 }

@@ -15,10 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 
-/// Sends the requests that Nimbus's SDK writes, over HTTPS or plain HTTP on this machine. Follows no redirects.
+/// Sends the requests that the Nimbus SDK builds, over HTTPS, or over plain HTTP to this machine. Does not follow
+/// redirects.
 ///
-/// Calls block for `patience` at most, until the whole answer is here: the JDK's own limit ends at the headers
-/// (JDK-8208693). The SDK's own client limits neither that time nor the size of an answer.
+/// A call blocks for at most `patience`, including the response body; the JDK's own timeout covers only the headers
+/// (JDK-8208693). The SDK's own client limits neither that time nor the size of a response.
 final class ProviderClient {
     static final int MAX_ANSWER_BYTES = 1 << 20;
 
@@ -43,10 +44,10 @@ final class ProviderClient {
             if (answer.statusCode() == 200) return answer.body();
             throw new IOException(asked.uri() + " answered " + answer.statusCode() + " " + Excerpt.of(answer.body()));
         } catch (TimeoutException e) {
-            throw new IOException(asked.uri() + " did not answer within " + patience.toMillis() + " ms", e);
+            throw new IOException(asked.uri() + " did not respond within " + patience.toMillis() + " ms", e);
         } catch (ExecutionException e) {
             var cause = e.getCause() == null ? e : e.getCause();
-            throw new IOException(asked.uri() + " does not answer: " + cause, cause);
+            throw new IOException(asked.uri() + " is not responding: " + cause, cause);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

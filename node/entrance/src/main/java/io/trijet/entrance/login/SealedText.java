@@ -10,10 +10,10 @@ import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 
-/// Texts that a browser keeps and cannot change: with a time until which they hold, and a keyed hash (HMAC) over
-/// both and over what they are for.
+/// Tamper-proof texts that a browser stores. Each has an expiry time and an HMAC over the text, that time and its
+/// purpose.
 ///
-/// Written `TEXT.SECONDS.HASH`, text and hash in base64 for URLs.
+/// The format is `TEXT.SECONDS.HASH`, with text and hash in URL-safe base64.
 record SealedText(String purpose, SecretKey key) {
     private static final String ALGORITHM = "HmacSHA256";
     private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();

@@ -22,7 +22,8 @@ import java.util.Set;
 /// Verifies that a token is signed by the provider, is meant for this cluster, and has not expired. Any thread; a call
 /// may wait for the provider's keys.
 ///
-/// The library decides. This class adds the values to its reasons, and only those of tokens with a valid signature.
+/// The library makes the decision. This class adds the claim values to its error messages, but only for tokens with a
+/// valid signature.
 final class TokenVerifier {
     /// Only such with a public key: the provider alone can sign.
     private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(

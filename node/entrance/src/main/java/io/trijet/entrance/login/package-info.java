@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/// People who log in at an OpenID Connect provider: `IdentityProvider` asks it, `TokenVerifier` checks its tokens,
-/// `RolesClaim` reads the groups in them, `LoginFlow` leads a browser there and back, and `SealedText` is what the
-/// browser keeps meanwhile and afterwards.
+/// Login through an OpenID Connect provider. `IdentityProvider` calls the provider, `TokenVerifier` verifies its
+/// tokens, `RolesClaim` reads the groups in them, `LoginFlow` redirects a browser there and back, and `SealedText` is
+/// the signed state that the browser stores during and after the login.
 @NullMarked
 package io.trijet.entrance.login;
 

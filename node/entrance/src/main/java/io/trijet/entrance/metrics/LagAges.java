@@ -13,13 +13,13 @@ import java.util.SortedMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/// Tells how long messages have waited for their consumers.
+/// Estimates how long messages have been waiting for their consumers.
 ///
-/// From how far the queues were at earlier scrapes, exact to the interval between two of them, without reading a
-/// message. Only what was there before the first scrape of this process is read, to see when it was stored: a few
-/// messages a scrape, and each once. Any thread.
+/// The age comes from the queues' end offsets at earlier scrapes, so it is accurate to the scrape interval and needs no
+/// message reads. Only messages stored before this process's first scrape are read for their store time: a few per
+/// scrape, and each only once. Any thread.
 final class LagAges {
-    /// More are thinned out: what is long ago may be told less exactly.
+    /// Beyond this the samples are thinned out, so older ages are less precise.
     static final int MAX_SAMPLES = 256;
     /// Until the others are read, they are as old as the first scrape, at least.
     static final int READ_PER_SCRAPE = 64;

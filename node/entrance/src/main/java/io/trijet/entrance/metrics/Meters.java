@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 /// The node's `Meter`, on Prometheus. All counters exist with the value 0 from the start, because a scraper
 /// sees no increase in a counter that appears with its first fault.
 ///
-/// Thread-safe. The name is made from the enum and its constant: `StorageMetric.TORN_TAILS_CUT` becomes
-/// `trijet_storage_torn_tails_cut_total`; nanoseconds become seconds. Exemplars are off: there is no tracing,
-/// and the library would wake a thread for each change that might become one.
+/// Thread-safe. The name is derived from the enum and its constant: `StorageMetric.TORN_TAILS_CUT` becomes
+/// `trijet_storage_torn_tails_cut_total`; nanoseconds become seconds. Exemplars are off: there is no tracing, and the
+/// library would wake a thread for each change that might become one.
 public final class Meters implements Meter {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double[] SECONDS = {

@@ -41,7 +41,7 @@ public final class PrometheusText {
         try {
             writer.write(text, all.build(), EscapingScheme.ALLOW_UTF8);
         } catch (IOException e) {
-            throw new UncheckedIOException("memory does not fail", e);
+            throw new UncheckedIOException("writing to memory cannot fail", e);
         }
         return text.toByteArray();
     }
@@ -49,7 +49,7 @@ public final class PrometheusText {
     private static GaugeSnapshot ready(boolean isReady) {
         return GaugeSnapshot.builder()
                 .name("trijet_ready")
-                .help("1 while /health/ready answers 200.")
+                .help("1 while /health/ready returns 200.")
                 .dataPoint(
                         GaugeDataPointSnapshot.builder().value(isReady ? 1 : 0).build())
                 .build();

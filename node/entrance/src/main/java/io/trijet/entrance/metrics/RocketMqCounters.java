@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The node's own counters once more under the names that RocketMQ gives them, so that dashboards made for it show
-/// something. Of the whole node: without the labels `topic` and `consumer_group`.
+/// The node's counters, exported again under RocketMQ's metric names so that dashboards built for RocketMQ show data.
+/// They are per node, without the labels `topic` and `consumer_group`.
 final class RocketMqCounters {
     /// The usual name, without `_total`, of what each counter is in RocketMQ.
     private static final Map<String, Metric> NAMES = new TreeMap<>(Map.of(

@@ -5,7 +5,7 @@ import io.trijet.storage.index.QueueKey;
 import java.util.List;
 import java.util.Map;
 
-/// Tells when messages were stored, in milliseconds of the wall clock, by reading them.
+/// Reads messages to find their store times, in wall-clock milliseconds.
 @FunctionalInterface
 public interface StoredTimes {
     /// The first message of a queue of the group from this offset on.

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Netty handler of one client connection: splits its stream into frames and passes them on.
 ///
-/// Owned by the connection's loop. Allocates nothing for a declared length: an incomplete frame holds only the
-/// received bytes. An invalid frame is refused alone if its header can be read; any other error closes the
-/// connection. Both are counted, and logged at most once per second.
+/// Owned by the connection's loop. Allocates nothing for a declared length: an incomplete frame holds only the received
+/// bytes. An invalid frame is rejected individually if its header can be read; any other error closes the connection.
+/// Both are counted, and logged at most once per second.
 final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Client {
     private static final int LENGTH_BYTES = 4;
     private static final byte TLS_HANDSHAKE = 0x16;
@@ -47,7 +47,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
     private boolean closing;
     /// The connection is closed for its unread answers: further ones are dropped.
     private boolean isOverflowed;
-    /// Bytes of a refused frame that are still to come.
+    /// Bytes of a rejected frame that have not arrived yet.
     private long refusedBytes;
     private long unfinishedBytes;
     private long unfinishedSinceNanos = COMPLETE;
@@ -168,7 +168,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
     }
 
     void overflow() {
-        refuse(ServerMetric.CLIENT_STALLED_CLOSED, outbox.queuedBytes() + " bytes wait for it to read");
+        refuse(ServerMetric.CLIENT_STALLED_CLOSED, outbox.queuedBytes() + " bytes of responses are unread");
         isOverflowed = true;
     }
 
@@ -206,7 +206,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         int headBytes = FrameHead.bytes(firstOf(in, FrameCodec.PREFIX_BYTES));
         boolean isBounded = headBytes <= limits.frameBytes();
         if (isBounded && in.readableBytes() < headBytes) return;
-        var why = "a frame of " + length + " bytes; at most " + (limits.frameBytes() - LENGTH_BYTES) + " are accepted";
+        var why = "a frame of " + length + " bytes exceeds the maximum of " + (limits.frameBytes() - LENGTH_BYTES);
         if (isBounded && frameRefusals.refuse(firstOf(in, headBytes), why, connection)) {
             receivedAny = true;
             refusedBytes = (long) LENGTH_BYTES + length;
@@ -233,17 +233,17 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         if (tls) {
             refuse(
                     ServerMetric.CLIENT_TLS_REFUSED,
-                    "the client speaks TLS, this port does not: start it without tls.enable, or set tls-certificate here");
+                    "the client uses TLS, but this port does not: start the client without tls.enable, or" + " set tls-certificate on this node");
         } else if (first && (start.equals("PROX") || start.equals("\r\n\r\n"))) {
             refuse(
                     ServerMetric.CLIENT_FRAMES_MALFORMED,
-                    "it speaks the PROXY protocol, but proxy-protocol-from does not list its address");
+                    "the client uses the PROXY protocol, but proxy-protocol-from does not list its address");
         } else if (first && (start.equals("GET ") || start.equals("POST") || start.equals("HEAD"))) {
-            refuse(ServerMetric.CLIENT_FRAMES_MALFORMED, "the client speaks HTTP, this port speaks RocketMQ remoting");
+            refuse(ServerMetric.CLIENT_FRAMES_MALFORMED, "the client sent HTTP, but this port uses the RocketMQ remoting protocol");
         } else {
             refuse(
                     ServerMetric.CLIENT_FRAMES_MALFORMED,
-                    "frame of " + length + " bytes after its length, allowed are 1 to "
+                    "invalid frame length " + length + ", must be from 1 to "
                             + (limits.frameBytes() - LENGTH_BYTES));
         }
     }
@@ -266,8 +266,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
     void refuseAsHeaviest() {
         refuse(
                 ServerMetric.CLIENT_INBOUND_FULL,
-                "unfinished frames of all clients hold " + clients.unfinishedBytes() + " bytes, allowed are "
-                        + limits.unfinishedBytes() + ", and the most is this one's: " + unfinishedBytes);
+                "incomplete frames of all clients hold " + clients.unfinishedBytes() + " bytes, the limit is " + limits.unfinishedBytes() + ", and this client holds the most: " + unfinishedBytes);
         // The memory is freed with the connection; other clients must not be closed for it until then.
         clients.unfinished(-unfinishedBytes);
         unfinishedBytes = 0;
@@ -287,7 +286,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         if (progress || queued == 0) lastDrainedNanos = now;
         if (progress) lastUsedNanos = now;
         if (queued > limits.outboundBytes()) {
-            refuse(ServerMetric.CLIENT_STALLED_CLOSED, queued + " bytes wait for it to read");
+            refuse(ServerMetric.CLIENT_STALLED_CLOSED, queued + " bytes of responses are unread");
         } else if (now - lastDrainedNanos > limits.stalled().toNanos()) {
             refuse(
                     ServerMetric.CLIENT_STALLED_CLOSED,
@@ -338,7 +337,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         connection.closeNow();
     }
 
-    /// The node refuses all clients at present: closes without a log line of its own.
+    /// Closes the connection without a log line, because the node currently rejects all clients.
     void shutOut() {
         if (closing) return;
         closing = true;
@@ -362,7 +361,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         if (cause instanceof IOException) {
             var _ = ctx.close();
         } else if (cause.getCause() instanceof SSLException failure) {
-            refuse(ServerMetric.CLIENT_TLS_FAILED, "no agreement on TLS: " + failure.getMessage());
+            refuse(ServerMetric.CLIENT_TLS_FAILED, "TLS handshake failed: " + failure.getMessage());
         } else {
             refuse(ServerMetric.CLIENT_FRAMES_MALFORMED, "failed: " + cause);
         }

@@ -72,15 +72,15 @@ final class ClientChannels {
     /// The answers that wait for one client grew by `bytes`, or shrank (negative).
     void queued(long bytes) {
         queuedBytes += bytes;
-        assert queuedBytes >= 0 : queuedBytes + " bytes wait for clients";
+        assert queuedBytes >= 0 : queuedBytes + " bytes are queued for clients";
     }
 
     long queuedBytes() {
         return queuedBytes;
     }
 
-    /// An answer is about to be copied for a client. If the copies take more than `maxBytes`, the connection for
-    /// which most waits is closed.
+    /// A response is about to be copied for a client. If the copies take more than `maxBytes`, the connection with
+    /// the most queued bytes is closed.
     void copying(long bytes, long maxBytes) {
         if (copiedBytes > maxBytes)
             copiedBytes = open.stream().mapToLong(ClientChannel::copiedBytes).sum();

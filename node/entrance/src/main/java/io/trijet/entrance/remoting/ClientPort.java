@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One listening address for clients, which can be closed and opened again.
+/// One listening address for clients, which can be closed and reopened.
 ///
-/// Owned by one event loop. While it is closed there is no socket, so the kernel refuses clients at once. If
-/// the port is taken when it is to be opened again, this is retried until it is free: a node without it still
-/// votes and holds data, so it goes on and reports the problem.
+/// Owned by one event loop. While it is closed there is no socket, so the kernel refuses connections at once. If the
+/// port is in use when it should reopen, the bind is retried until it succeeds. A node without the port still votes and
+/// holds data, so it keeps running and reports the problem.
 final class ClientPort {
     static final Duration AGAIN = Duration.ofMillis(100);
     private static final Duration CLOSES_WITHIN = Duration.ofSeconds(1);
@@ -69,7 +69,7 @@ final class ClientPort {
         });
     }
 
-    /// Makes the kernel refuse clients even if the port's own loop is blocked. Any thread.
+    /// Makes the kernel refuse connections even if the port's own loop is blocked. Any thread.
     void cutOff() {
         var open = socket;
         if (open != null) SocketShutdown.ofListening(open);
@@ -116,7 +116,7 @@ final class ClientPort {
         }
         trouble = Optional.empty();
         socket = channel;
-        if (isWanted && !isCutOff) LOG.info("client port opened again address={}", address);
+        if (isWanted && !isCutOff) LOG.info("client port reopened address={}", address);
         else closeSocket();
     }
 
@@ -125,10 +125,10 @@ final class ClientPort {
         meter.add(ServerMetric.CLIENT_PORTS_NOT_OPENED, 1);
         if (trouble.isEmpty())
             LOG.warn(
-                    "client port cannot be opened again yet, retrying address={} reason=\"{}\"",
+                    "client port cannot be reopened yet, retrying address={} reason=\"{}\"",
                     address,
                     why.toString());
-        trouble = Optional.of("the client port " + address + " cannot be opened again: " + why.getMessage());
+        trouble = Optional.of("the client port " + address + " cannot be reopened: " + why.getMessage());
         var _ = owner.schedule(this::bind, AGAIN.toMillis(), TimeUnit.MILLISECONDS);
     }
 

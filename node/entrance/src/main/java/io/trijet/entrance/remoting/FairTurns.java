@@ -7,13 +7,12 @@ import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// Schedules the requests of an event loop's clients fairly, and limits their share of each pass: members wait
-/// for heartbeats from the same loop, and elect another leader if none come.
+/// Schedules the requests of an event loop's clients fairly, and limits their share of each pass. The same loop sends
+/// the heartbeats, and members elect another leader if those stop.
 ///
-/// In each pass clients have 5 ms from the first request on. Clients with further requests wait for the next
-/// pass, where all waiting ones together get the same time again, one after the other for 0.5 ms each. New
-/// requests of other clients do not queue behind them. (Two lists, new before old, as in fq_codel, RFC 8290.)
-/// Owned by the loop.
+/// In each pass clients get 5 ms, counted from the first request. Clients with further requests wait for the next pass,
+/// where they share another 5 ms in slices of 0.5 ms each. New requests of other clients do not queue behind them. (Two
+/// lists, new before old, as in fq_codel, RFC 8290.) Owned by the loop.
 final class FairTurns {
     static final long PASS_NANOS = 5_000_000;
     static final long TURN_NANOS = 500_000;

@@ -5,9 +5,9 @@ import io.trijet.environment.Connection;
 import io.trijet.protocol.MalformedFrameException;
 import java.lang.foreign.MemorySegment;
 
-/// Handles whole frames of clients, on the loop that owns the connection.
+/// Handles complete client frames, on the loop that owns the connection.
 public interface FrameHandler {
-    /// `frame` begins with its length field and is valid during the call only. An invalid one is refused, or
-    /// the connection is closed if the sender cannot be answered.
+    /// `frame` begins with its length field and is valid only during the call. An invalid frame is rejected, or the
+    /// connection is closed if no response can be sent.
     void received(MemorySegment frame, Connection connection) throws MalformedFrameException;
 }

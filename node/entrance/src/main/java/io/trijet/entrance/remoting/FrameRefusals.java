@@ -10,7 +10,7 @@ import io.trijet.runtime.metrics.ServerMetric;
 import io.trijet.runtime.text.RefusalLog;
 import java.lang.foreign.MemorySegment;
 
-/// Answers single invalid frames with an error, so that other requests on the connection go on.
+/// Rejects individual invalid frames with an error response, so that other requests on the connection continue.
 ///
 /// Owned by the connection's loop.
 final class FrameRefusals {
@@ -29,7 +29,7 @@ final class FrameRefusals {
         if (head.isEmpty()) return false;
         meter.add(ServerMetric.CLIENT_FRAMES_REFUSED, 1);
         log.refused(
-                "client frame refused",
+                "client frame rejected",
                 connection.remote(),
                 "code=" + head.get().code() + " " + why);
         if (!head.get().isResponse() && !head.get().isOneWay()) answer(head.get(), why, connection);

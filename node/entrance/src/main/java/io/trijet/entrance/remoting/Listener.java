@@ -33,8 +33,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All listening ports for clients: those of the groups and the name server's, with common limits. `shut`
-/// refuses clients until `open`; `cutOff` does the same while an event loop is blocked, until `restore`.
+/// All listening ports for clients, the shards' and the name server's, with common limits. `shut` rejects clients until
+/// `open`; `cutOff` does the same while an event loop is blocked, until `restore`.
 public final class Listener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
 
@@ -80,8 +80,7 @@ public final class Listener implements AutoCloseable {
 
     private String limitText(long most) {
         if (most == limits.connections()) return most + " connections (max-connections)";
-        return most + " connections: the process may open " + openFiles.getAsLong() + " files (ulimit -n), and keeps "
-                + limits.filesKept() + " for itself (files-kept)";
+        return most + " connections: the process may open " + openFiles.getAsLong() + " files (ulimit -n) and reserves " + limits.filesKept() + " for itself (files-kept)";
     }
 
     /// Listens on another address and returns the bound one (the port may have been 0).
@@ -148,7 +147,7 @@ public final class Listener implements AutoCloseable {
                 });
     }
 
-    /// True if clients are refused now: then the connection is closed.
+    /// Returns true, and closes the connection, if clients are currently rejected.
     private boolean isShutOut(Channel channel) {
         if (!isShut && !isCutOff) return false;
         counts.meter().add(ServerMetric.CLIENTS_SHUT_OUT, 1);
@@ -156,10 +155,9 @@ public final class Listener implements AutoCloseable {
         return true;
     }
 
-    /// Closes the ports and every connection, so that clients are refused at once and go elsewhere. Any
-    /// thread.
+    /// Closes the ports and every connection, so that clients fail fast and try another node. Any thread.
     public void shut() {
-        // Set first, so that a connection being accepted is either refused or closed with the others.
+        // Set first, so that a connection being accepted is either rejected or closed with the others.
         isShut = true;
         ports.forEach(ClientPort::shut);
         clients.forEach((loop, ofLoop) -> loop.execute(ofLoop::shutOut));
@@ -171,7 +169,7 @@ public final class Listener implements AutoCloseable {
         ports.forEach(ClientPort::open);
     }
 
-    /// An event loop is blocked: refuses clients and ends existing connections without using the loops. Any
+    /// An event loop is blocked: refuses new connections and ends existing ones without using the loops. Any
     /// thread.
     public void cutOff() {
         isCutOff = true;
@@ -191,8 +189,8 @@ public final class Listener implements AutoCloseable {
         return ports.stream().map(ClientPort::trouble).flatMap(Optional::stream).findFirst();
     }
 
-    /// Counts a connection, whatever it speaks. False if there are too many, or if clients are refused now: then it is
-    /// closed. On the connection's loop.
+    /// Counts a connection of any protocol. Returns false, and closes it, if there are too many or clients are
+    /// currently rejected. Runs on the connection's loop.
     private boolean admits(Channel channel) {
         int count = open.incrementAndGet();
         counts.meter().set(ServerMetric.CLIENT_CONNECTIONS, count);
@@ -203,7 +201,7 @@ public final class Listener implements AutoCloseable {
         if (count > most) {
             counts.meter().add(ServerMetric.CLIENT_CONNECTIONS_REFUSED, 1);
             var why = "already " + limitText(most);
-            counts.refusals().refused("client connection refused", channel.remoteAddress(), why);
+            counts.refusals().refused("client connection rejected", channel.remoteAddress(), why);
             var _ = channel.close();
             return false;
         }
@@ -233,7 +231,7 @@ public final class Listener implements AutoCloseable {
                 .refused(
                         "client connection closed",
                         channel.remoteAddress(),
-                        "this port speaks TLS only: start the client with tls.enable=true");
+                        "this port requires TLS: start the client with tls.enable=true");
     }
 
     /// Any thread.

@@ -105,7 +105,7 @@ final class NettyConnection implements Connection {
         channel.config().setAutoRead(isOn && channel.isWritable());
     }
 
-    /// True once the client was told to leave: its further input is ignored.
+    /// True once the client has been asked to disconnect; its further input is ignored.
     boolean isLeaving() {
         return isLeaving.get();
     }
@@ -122,8 +122,8 @@ final class NettyConnection implements Connection {
         });
     }
 
-    /// Like `sendAway`, but works if the socket's loop is blocked: the client is told at once. The loop closes
-    /// the socket when it runs again, and drops what the client has sent meanwhile. Any thread.
+    /// Like `sendAway`, but works while the socket's loop is blocked: the client is notified at once. The loop
+    /// closes the socket when it runs again, and drops what the client has sent meanwhile. Any thread.
     void cutOff() {
         sendAway();
         SocketShutdown.ofOutput(channel);

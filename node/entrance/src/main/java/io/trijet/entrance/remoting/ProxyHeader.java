@@ -19,8 +19,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// The first handler of a connection from a load balancer: reads the header of the PROXY protocol (version 1 or 2),
-/// which names the client, and then makes way. Owned by the connection's loop.
+/// The first handler of a connection from a load balancer. Reads the PROXY protocol header (version 1 or 2), which
+/// identifies the client, and then removes itself. Owned by the connection's loop.
 ///
 /// The header is required. If it were optional, a client behind a load balancer that sends none could send its own.
 public final class ProxyHeader extends ChannelInboundHandlerAdapter {
@@ -39,10 +39,11 @@ public final class ProxyHeader extends ChannelInboundHandlerAdapter {
         this.whenRefused = whenRefused;
         deadline = channel.eventLoop()
                 .schedule(
-                        () -> refuse(channel, "nothing came within " + within), within.toNanos(), TimeUnit.NANOSECONDS);
+                        () -> refuse(channel, "nothing was received within " + within), within.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /// `whenRead` adds the handlers that take over. `whenRefused` hears why the connection was closed instead.
+    /// `whenRead` adds the handlers that take over. If the connection is closed instead, `whenRefused` receives the
+    /// reason.
     static void expect(Channel channel, Duration within, Runnable whenRead, Consumer<String> whenRefused) {
         channel.pipeline()
                 .addLast(
@@ -50,7 +51,7 @@ public final class ProxyHeader extends ChannelInboundHandlerAdapter {
                         new ProxyHeader(channel, within, whenRead, whenRefused));
     }
 
-    /// The client's address: as a load balancer has told it, else the socket's.
+    /// The client's address as reported by a load balancer, or else the socket's remote address.
     public static Address clientOf(Channel channel) {
         var told = channel.attr(CLIENT).get();
         if (told != null) return told;
@@ -92,7 +93,7 @@ public final class ProxyHeader extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (cause instanceof IOException) {
             var _ = ctx.close();
-        } else refuse(ctx.channel(), "it sent other bytes");
+        } else refuse(ctx.channel(), "the peer sent other data");
     }
 
     private void refuse(Channel channel, String why) {

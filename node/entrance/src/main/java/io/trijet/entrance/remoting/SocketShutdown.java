@@ -33,7 +33,7 @@ final class SocketShutdown {
             socket.shutdown(alsoInput, true);
         } catch (IOException e) {
             // One of the ends has closed it meanwhile.
-            LOG.debug("socket not shut down channel={}", channel, e);
+            LOG.debug("socket shutdown failed channel={}", channel, e);
         }
     }
 }

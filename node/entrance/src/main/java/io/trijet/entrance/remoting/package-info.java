@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /// The TCP server for RocketMQ's clients: sockets, frames, and the limits of a connection.
 ///
-/// Start with `Listener`, `ClientPort` (a port that can be closed and opened again), `ClientChannel` (input),
-/// `NettyConnection` (output), `ClientChannels` (limits for all connections of a loop)
-/// and `FairTurns` (the order in which requests are handled). This package does not interpret frames,
-/// except to answer invalid ones (`FrameRefusals`).
+/// Start with `Listener`, `ClientPort` (a port that can be closed and reopened), `ClientChannel` (input),
+/// `NettyConnection` (output), `ClientChannels` (limits for all connections of a loop) and `FairTurns` (the order in
+/// which requests are handled). This package does not interpret frames, except to reject invalid ones
+/// (`FrameRefusals`).
 @NullMarked
 package io.trijet.entrance.remoting;
 

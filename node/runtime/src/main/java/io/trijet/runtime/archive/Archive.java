@@ -14,9 +14,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 
-/// Makes the calls of lanes on threads of its own, so that no lane waits for a disk elsewhere or the network.
+/// Runs the lanes' archive calls on dedicated threads, so that no lane waits for a remote disk or the network.
 ///
-/// Reads have other threads than all else: a consumer does not wait for an upload, or for a thousand deletions.
+/// Reads have their own threads, so a consumer does not wait behind an upload or a thousand deletions.
 public final class Archive implements ObjectStorage, AutoCloseable {
     private static final int READERS = 8;
     private static final int WRITERS = 2;

@@ -7,7 +7,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
-/// Where the archive is, and who may use it.
+/// The location of the archive and the credentials for it.
 public sealed interface ArchiveSettings {
     /// A directory that all nodes have.
     record Directory(Path path) implements ArchiveSettings {}

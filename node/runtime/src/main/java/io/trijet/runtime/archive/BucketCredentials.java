@@ -27,8 +27,8 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /// The credentials that requests to a bucket are signed with. Any thread.
 ///
-/// The network is asked for a role only if the operator says so. A pod whose service account has a role uses that
-/// role or fails: the library's own chain would hide the error and go on to the role of the machine.
+/// A role is fetched over the network only if the operator has enabled that. A pod whose service account has a role
+/// uses that role or fails: the library's default chain would hide the error and fall back to the machine's role.
 final class BucketCredentials implements AwsCredentialsProvider, AutoCloseable {
     private static final String TOKEN_FILE = "AWS_WEB_IDENTITY_TOKEN_FILE";
     private static final String ROLE = "AWS_ROLE_ARN";
@@ -61,10 +61,10 @@ final class BucketCredentials implements AwsCredentialsProvider, AutoCloseable {
             when hasServiceAccount(environment) ->
                 new BucketCredentials(
                         serviceAccount(bucket, environment, http),
-                        "the service account does not get the role " + environment.get(ROLE));
+                        "the service account cannot assume the role " + environment.get(ROLE));
             case Access.Environment _ ->
                 new BucketCredentials(
-                        DefaultCredentialsProvider.builder().build(), "no credentials, and no role of this machine");
+                        DefaultCredentialsProvider.builder().build(), "no credentials, and this machine has no role");
         };
     }
 

@@ -27,7 +27,7 @@ final class BucketError {
 
     static String describe(String place, SdkException error) {
         if (!(error instanceof AwsServiceException rejected)) return place + " cannot be used: " + cause(error);
-        return place + " rejects the request: " + cause(error)
+        return place + " rejected the request: " + cause(error)
                 + remedy(rejected).map(remedy -> "; " + remedy).orElse("");
     }
 
@@ -47,8 +47,7 @@ final class BucketError {
         for (Throwable each = error; each != null; each = each.getCause()) {
             if (each instanceof UnknownHostException) return "unknown host " + line(each.getMessage());
             if (each instanceof CertificateException || each instanceof SSLPeerUnverifiedException)
-                return "its certificate is not accepted (" + line(each.getMessage())
-                        + "); archive-trust names its issuer, and it must be for the host of the requests";
+                return "its certificate is not trusted (" + line(each.getMessage()) + "); archive-trust must contain its issuer, and the certificate must match the requested" + " host";
         }
         return line(error instanceof SdkException known ? known.rawMessage() : error.getMessage());
     }
@@ -76,7 +75,7 @@ final class BucketError {
                 Optional.of("set archive-addressing = virtual");
             case "RequestTimeTooSkewed" -> Optional.of("check this machine's clock");
             case "AccessDenied", "" ->
-                Optional.of("the credentials must allow reading, writing and deleting below the prefix")
+                Optional.of("the credentials must allow reading, writing and deleting under the prefix")
                         .filter(_ -> rejected.statusCode() == FORBIDDEN);
             default -> Optional.empty();
         };

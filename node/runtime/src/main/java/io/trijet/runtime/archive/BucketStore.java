@@ -32,10 +32,10 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/// Objects in a bucket of Amazon S3 or of a storage that speaks like it.
+/// Objects in a bucket of Amazon S3 or of an S3-compatible storage.
 ///
-/// The storage compares what it gets with a checksum (`Content-MD5`), which all such storages know. The HTTP client is
-/// Apache's: the JDK's cannot end a write that blocks under TLS.
+/// The storage verifies each upload against a checksum (`Content-MD5`), which all such storages support. The HTTP
+/// client is Apache's, because the JDK's cannot abort a write that blocks under TLS.
 final class BucketStore implements Store {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int RANGE_BEHIND_THE_END = 416;
@@ -84,7 +84,7 @@ final class BucketStore implements Store {
             return builder.tlsTrustManagersProvider(ApiTls.trusting(issuers)::getTrustManagers)
                     .build();
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("this Java cannot trust the issuers in archive-trust", e);
+            throw new IllegalStateException("this Java runtime cannot build a trust store from archive-trust", e);
         }
     }
 
@@ -137,7 +137,7 @@ final class BucketStore implements Store {
             for (int read = stream.read(piece); read >= 0; read = stream.read(piece)) digest.update(piece, 0, read);
             return Base64.getEncoder().encodeToString(digest.digest());
         } catch (NoSuchAlgorithmException e) {
-            throw new IOException("this Java has no MD5, which the storage compares", e);
+            throw new IOException("this Java runtime has no MD5, which the storage needs to verify uploads", e);
         }
     }
 
@@ -167,7 +167,7 @@ final class BucketStore implements Store {
         try {
             return work.get();
         } catch (NoSuchKeyException e) {
-            throw new IOException("there is no such object in " + place(), e);
+            throw new IOException("the object does not exist in " + place(), e);
         } catch (SdkException e) {
             throw new IOException(BucketError.describe(place(), e), e);
         }

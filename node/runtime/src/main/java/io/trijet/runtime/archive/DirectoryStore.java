@@ -12,7 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/// Objects as files of a directory that all nodes share. A file has its name once it is whole and forced.
+/// Objects as files in a directory that all nodes share. A file gets its final name only once it is complete and
+/// fsynced.
 final class DirectoryStore implements Store {
     private static final int PIECE_BYTES = 1 << 20;
     /// Ends the name of a file that is being written.
@@ -30,9 +31,9 @@ final class DirectoryStore implements Store {
 
     /// The directory itself is never created: it may be one that was not mounted.
     private Path file(String name) throws IOException {
-        if (!Files.isDirectory(root)) throw new IOException("there is no directory " + root + ": create or mount it");
+        if (!Files.isDirectory(root)) throw new IOException("directory " + root + " does not exist: create or mount it");
         var file = root.resolve(name).normalize();
-        if (!file.startsWith(root) || file.equals(root)) throw new IOException("not a name of an object: " + name);
+        if (!file.startsWith(root) || file.equals(root)) throw new IOException("invalid object name: " + name);
         return file;
     }
 
@@ -83,7 +84,7 @@ final class DirectoryStore implements Store {
             }
             return target.array();
         } catch (NoSuchFileException _) {
-            throw new IOException("there is no file " + root.resolve(name));
+            throw new IOException("file not found: " + root.resolve(name));
         }
     }
 

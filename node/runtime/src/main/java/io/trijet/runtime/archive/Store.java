@@ -4,9 +4,9 @@ package io.trijet.runtime.archive;
 import io.trijet.environment.ObjectStorage.Content;
 import java.io.IOException;
 
-/// Objects as `ObjectStorage` has them, for callers that wait. Any thread.
+/// A blocking interface to the objects of `ObjectStorage`. Any thread.
 ///
-/// An `IOException` has a message for people, which names no secret.
+/// The message of an `IOException` is meant for operators and contains no secret.
 interface Store extends AutoCloseable {
     /// The place, as in the configuration.
     String place();

@@ -18,8 +18,8 @@ import software.amazon.awssdk.http.SdkHttpMethod;
 
 /// An HTTP client that aborts uploads which make no progress.
 ///
-/// A socket has a time-out for reading and none for writing, so a storage that hangs would hold the uploading thread.
-/// An upload that is slow and moves goes on. One that was aborted is not retried here: the caller reports it first.
+/// A socket has a read timeout but no write timeout, so a hung storage would block the uploading thread. A slow upload
+/// continues as long as it makes progress. An aborted upload is not retried here: the caller reports it first.
 final class UploadTimeoutClient implements SdkHttpClient {
     private static final int CHECKS_PER_TIMEOUT = 10;
 

@@ -16,16 +16,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Issues certificates, from a directory that holds the issuer's own key.
+/// A certificate authority, in a directory that holds its key.
 ///
-/// It is made with the first certificate. The certificates themselves are made by the Java runtime's `keytool`.
+/// It is created together with the first certificate. The Java runtime's `keytool` generates the certificates.
 public final class Issuer {
     /// What clients are given, so that they know the nodes.
     public static final String CERTIFICATE = "ca.pem";
 
     private static final String STORE = "ca.p12";
     private static final String OWN_STORE = "node.p12";
-    /// Java refuses a store without one. The file's permissions protect it.
+    /// Java requires a password for a key store. The file's permissions are what protects it.
     private static final String PASSWORD = "changeit";
 
     private static final int OWN_DAYS = 3_650;
@@ -139,7 +139,7 @@ public final class Issuer {
         command.addAll(arguments);
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) throw new IOException("no certificate could be made: " + said.strip());
+        if (process.waitFor() != 0) throw new IOException("cannot create the certificate: " + said.strip());
     }
 
     private static String certificates(Path store, String alias) throws IOException {

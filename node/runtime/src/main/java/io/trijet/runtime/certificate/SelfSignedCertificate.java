@@ -19,10 +19,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/// Certificate that a program makes for itself, and its key: for clients that insist on TLS and accept any certificate.
+/// A self-signed certificate and its key, for clients that require TLS and accept any certificate.
 ///
-/// Made in memory within milliseconds, while a client waits. The Java runtime reads certificates, but writes none: this
-/// is RFC 5280's structure in DER.
+/// Generated in memory within milliseconds, while a client waits. The Java runtime can read certificates but not write
+/// them, so this class encodes RFC 5280's structure in DER.
 public record SelfSignedCertificate(PrivateKey key, X509Certificate certificate) {
     private static final int INTEGER = 0x02;
     private static final int BIT_STRING = 0x03;

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 
-/// A rate-limited log for events that any client can cause: at most one line per second, with the number of
-/// lines left out.
+/// A rate-limited log for events that any client can cause: at most one line per second, with the number of lines
+/// suppressed.
 ///
 /// Thread-safe. Two threads may both write at the same instant, which does no harm.
 public final class RefusalLog {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The files of a certificate, all PEM: the certificate with those that lead to its issuer, its private key, the
-/// key's password, and the issuers whose client certificates are accepted.
+/// The PEM files of a certificate: the certificate chain, its private key, the key's password, and the issuers whose
+/// client certificates are accepted.
 public record CertificateFiles(Path certificate, Path key, Optional<Path> password, Optional<Path> trust) {
     /// Reads and checks them. The exception says in a sentence which file is wrong, and what to do.
     NodeCertificate read() throws IOException {

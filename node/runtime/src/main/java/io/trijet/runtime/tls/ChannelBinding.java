@@ -6,8 +6,8 @@ import io.netty.handler.ssl.SslHandler;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLKeyException;
 
-/// Bytes that only the two ends of one TLS connection know (RFC 9266). Whoever stands between two members has
-/// two connections with different ones, so a proof that contains them cannot be passed on.
+/// Bytes known only to the two ends of one TLS connection (RFC 9266). A man in the middle has two connections with
+/// different bindings, so it cannot relay a proof that contains them.
 public final class ChannelBinding {
     private static final String LABEL = "EXPORTER-Channel-Binding";
     private static final int BYTES = 32;

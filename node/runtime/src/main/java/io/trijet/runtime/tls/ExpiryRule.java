@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /// Decides from the dates of a certificate whether an operator has to act. Pure.
 ///
-/// The warning begins 30 days before the end, or for certificates that live shorter when a quarter of their time
-/// is left, so that one that is renewed in time never warns.
+/// The warning begins 30 days before expiry or, for short-lived certificates, when a quarter of their lifetime is left,
+/// so a certificate that is renewed in time never warns.
 final class ExpiryRule {
     private static final Duration EARLIEST = Duration.ofDays(30);
     private static final int PART = 4;
@@ -28,11 +28,10 @@ final class ExpiryRule {
         var begins = certificate.getNotBefore().toInstant();
         var ends = certificate.getNotAfter().toInstant();
         if (!now.isBefore(ends))
-            return Optional.of("the TLS certificate expired at " + ends
-                    + ": clients that check it do not connect. Replace its file; no restart is needed");
+            return Optional.of("the TLS certificate expired at " + ends + ": clients that verify it cannot connect. Replace its file; no restart is needed");
         if (now.isBefore(begins))
             return Optional.of(
-                    "the TLS certificate is not valid before " + begins + ": is this machine's clock right?");
+                    "the TLS certificate is not valid before " + begins + ": is this machine's clock correct?");
         if (now.isBefore(renewal(certificate))) return Optional.empty();
         return Optional.of("the TLS certificate expires at " + ends + ": replace its file; no restart is needed");
     }

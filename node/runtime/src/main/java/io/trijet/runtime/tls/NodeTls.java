@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The node's TLS. Its certificate is taken again when the files change: new connections get the new one, open
-/// ones stay. Files that do not fit are reported, and the certificate in use stays.
+/// The node's TLS. The certificate is reloaded when its files change: new connections use the new one, and open
+/// connections are unaffected. Invalid files are reported, and the current certificate stays in use.
 public final class NodeTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
     private static final Duration LOOK = Duration.ofSeconds(2);
@@ -49,7 +49,7 @@ public final class NodeTls implements AutoCloseable {
         this.meter = meter;
     }
 
-    /// Refuses files that cannot be used, with a sentence.
+    /// Rejects unusable files with an explanatory message.
     public static NodeTls open(TlsSettings settings, Meter meter) throws IOException {
         var tls = new NodeTls(settings, meter);
         if (settings.files().isEmpty()) return tls;
@@ -139,7 +139,7 @@ public final class NodeTls implements AutoCloseable {
                     credentials.certificate().getNotAfter().toInstant());
         } catch (IOException | RuntimeException e) {
             // Whatever is wrong with these files, the next ones must be noticed.
-            refusal = Optional.of("the new TLS certificate is not used, the one before stays: " + e.getMessage());
+            refusal = Optional.of("the new TLS certificate was rejected, the previous one stays in use: " + e.getMessage());
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /// Secures the connections of one kind of port, those of clients or those of members.
 ///
-/// What takes long in a handshake (signatures, key exchange) runs on `executor`, not on the event loop.
+/// The expensive parts of a handshake (signatures, key exchange) run on `executor`, not on the event loop.
 public final class PortTls {
     /// Plain text only, without a handler of its own.
     public static final PortTls OFF = new PortTls(

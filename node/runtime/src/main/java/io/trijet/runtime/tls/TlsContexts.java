@@ -12,16 +12,16 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.List;
 
-/// TLS contexts made from one certificate: for clients, and for both sides of connections between members.
+/// TLS contexts built from one certificate: for clients, and for both sides of connections between members.
 ///
-/// Members check no certificates of each other: both prove over the secured connection that they know the
-/// cluster's secret, and the proof is bound to that very connection (`ChannelBinding`).
+/// Members do not verify each other's certificates: both prove over the secured connection that they know the cluster's
+/// secret, and the proof is bound to that connection (`ChannelBinding`).
 record TlsContexts(NodeCertificate credentials, SslContext clients, SslContext accepting, SslContext dialling) {
     private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
     /// `ChannelBinding` needs it, and all members have it.
     private static final List<String> NEWEST = List.of("TLSv1.3");
 
-    /// Refuses a certificate with which no connection comes about, with a sentence.
+    /// Rejects a certificate with which no handshake succeeds, with an explanatory message.
     static TlsContexts of(NodeCertificate credentials, ClientAuth clientAuth) throws IOException {
         try {
             var clients = server(credentials, PROTOCOLS);
@@ -67,9 +67,9 @@ record TlsContexts(NodeCertificate credentials, SslContext clients, SslContext a
             }
             if (!dials.handshakeFuture().isSuccess()
                     || !accepts.handshakeFuture().isSuccess())
-                throw new IOException("no connection is possible with this certificate and key");
+                throw new IOException("a test handshake with this certificate and key failed");
         } catch (RuntimeException e) {
-            throw new IOException("the key does not belong to the certificate: take both from the same place", e);
+            throw new IOException("the key does not match the certificate: use a key and a certificate that were created" + " together", e);
         } finally {
             server.finishAndReleaseAll();
             client.finishAndReleaseAll();

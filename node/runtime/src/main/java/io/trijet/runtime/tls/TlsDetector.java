@@ -8,11 +8,11 @@ import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// First handler of a port that accepts TLS: looks at the first byte of a connection and makes room for the
-/// handler that fits.
+/// The first handler of a port that accepts TLS. Inspects the first byte of a connection and replaces itself with the
+/// matching handler.
 ///
-/// RocketMQ's frames and those of members begin with a length whose first byte is far below the one of a TLS
-/// greeting.
+/// RocketMQ's frames and those of members begin with a length whose first byte is far below that of a TLS handshake
+/// record.
 final class TlsDetector extends ByteToMessageDecoder {
     private static final byte GREETING = 0x16;
 

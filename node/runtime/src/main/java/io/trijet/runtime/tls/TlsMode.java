@@ -5,7 +5,7 @@ package io.trijet.runtime.tls;
 public enum TlsMode {
     /// Plain text only.
     DISABLED,
-    /// Both on one port: the first byte of a connection tells which.
+    /// TLS and plaintext on one port, distinguished by the first byte of a connection.
     PERMISSIVE,
     /// TLS only.
     ENFORCING

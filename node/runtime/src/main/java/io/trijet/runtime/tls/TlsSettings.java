@@ -4,7 +4,8 @@ package io.trijet.runtime.tls;
 import io.netty.handler.ssl.ClientAuth;
 import java.util.Optional;
 
-/// TLS settings of a node: the ports that speak it, the certificate, and who has to show one of its own.
+/// The TLS settings of a node: the ports that use TLS, the certificate, and which peers must present a client
+/// certificate.
 public record TlsSettings(
         TlsMode clients, TlsMode members, boolean http, Asked asked, Optional<CertificateFiles> files) {
     public static final TlsSettings OFF =
@@ -23,11 +24,10 @@ public record TlsSettings(
         boolean isUsed = clients != TlsMode.DISABLED || members != TlsMode.DISABLED || http;
         if (isUsed && files.isEmpty())
             throw new IllegalArgumentException(
-                    "TLS needs a certificate: set tls-certificate and tls-key ('trijet cert create' makes both)");
+                    "TLS needs a certificate: set tls-certificate and tls-key ('trijet cert create' creates" + " both)");
         boolean hasTrust = files.flatMap(CertificateFiles::trust).isPresent();
         if (asked.isAnybody() && !hasTrust)
             throw new IllegalArgumentException(
-                    "tls-client-auth and http-tls-client-auth need tls-trust: the certificates of those who may issue"
-                            + " clients' ones");
+                    "tls-client-auth and http-tls-client-auth need tls-trust: the CA certificates that may" + " issue client certificates");
     }
 }

@@ -12,8 +12,8 @@ import io.trijet.protocol.json.JsonValue;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 
-/// Registration of this node's replica of one broker name with a name server
-/// (RocketMQ: `RegisterBrokerRequestHeader`, `RegisterBrokerBody`). Id 0 leads, in this term.
+/// The registration of this node's replica of one broker name with a name server (RocketMQ:
+/// `RegisterBrokerRequestHeader`, `RegisterBrokerBody`). Id 0 is the leader in this term.
 record BrokerRegistration(
         String cluster, String broker, Address address, long id, long term, List<TopicConfig> topics) {
     BrokerRegistration {

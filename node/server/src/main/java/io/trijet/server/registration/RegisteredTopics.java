@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The topics of one broker name as a name server is to route them.
+/// The topics of one broker name, as a name server should route them.
 ///
-/// A closed broker name offers nothing to producers. A name server keeps what it is no longer told, so a deleted topic
-/// goes on being named, without any permission. Owned by one thread.
+/// A closed broker name offers nothing to producers. A name server keeps topics that are no longer reported, so a
+/// deleted topic is still registered, with no permissions. Owned by one thread.
 final class RegisteredTopics {
     private final BrokerTopics topics;
     private final SortedMap<String, TopicConfig> deleted = new TreeMap<>();

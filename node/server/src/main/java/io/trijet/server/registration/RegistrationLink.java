@@ -23,10 +23,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps one broker name registered with one name server, over a connection of its own: when that closes, the name
-/// server drops the broker at once, but only one of several that share it.
+/// Keeps one broker name registered with one name server, over a dedicated connection. When a connection closes the
+/// name server drops its broker at once, but only one broker if several share the connection.
 ///
-/// Runs in a thread of its own, which may wait for the name server; all but `trouble` belongs to it.
+/// Runs on a dedicated thread, which may block on the name server and owns everything except `trouble`.
 final class RegistrationLink implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrationLink.class);
     private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -116,8 +116,7 @@ final class RegistrationLink implements Runnable {
         var stranger = RegistrationRule.stranger(seen, broker(), source.ownAddresses());
         if (stranger.isPresent()) {
             takeBack(client);
-            fail("another cluster's broker at " + stranger.get()
-                    + " has this name there: choose other names for this cluster (groups), or remove that broker");
+            fail("a broker of another cluster, at " + stranger.get() + ", is registered under this name: choose other broker names for this cluster (groups)," + " or remove that broker");
             return;
         }
         boolean isDue = now - registeredNanos >= REFRESH.toNanos();
@@ -165,7 +164,7 @@ final class RegistrationLink implements Runnable {
 
     private static Frame require(int code, Frame answer) throws IOException {
         if (answer.code() != ResponseCode.SUCCESS)
-            throw new IOException("it answered request " + code + " with " + answer.code() + ": " + answer.remark());
+            throw new IOException("it responded to request " + code + " with code " + answer.code() + ": " + answer.remark());
         return answer;
     }
 

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Decides what to tell a name server from what it knows. Pure.
+/// Decides what to send to a name server, given its current state. Pure.
 ///
-/// A name server lets whoever registers a broker name replace another with the same id. So the name of a broker of
-/// another cluster is never registered: clients would read one cluster with the offsets of the other.
+/// On a name server, a registration replaces any other with the same broker name and id. So a name that a broker of
+/// another cluster uses is never registered: clients would read one cluster with the offsets of the other.
 final class RegistrationRule {
     private RegistrationRule() {}
 
@@ -22,7 +22,7 @@ final class RegistrationRule {
                 .findFirst();
     }
 
-    /// Whether clients are told this address under this id.
+    /// Whether the name server advertises this address under this id.
     static boolean isKnown(ClusterInfo seen, BrokerRegistration registration) {
         return registration
                 .address()

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Says what is to be registered of one broker name, from what its node knows now. Owned by one thread.
+/// Computes the registration of one broker name from its node's current state. Owned by one thread.
 final class RegistrationSource {
     private static final int HIGHEST_PORT = 65_535;
 
@@ -55,8 +55,8 @@ final class RegistrationSource {
                 topics.of(node.catalog(), isClosed || isForConsumers)));
     }
 
-    /// Where clients reach any member's replica of this broker name. For a member that has not told its address
-    /// since this node began, that is as far from its first port as here.
+    /// The client addresses of all members' replicas of this broker name. A member that has not advertised its
+    /// address since this node started is assumed to use the same offset from its first port as this node.
     Set<String> ownAddresses() {
         return config.members().stream()
                 .map(NodeConfig.Member::node)

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
-/// Keeps all broker names of this node registered with all name servers of `register-with`. One that hangs holds up
-/// no other.
+/// Keeps all broker names of this node registered with all name servers of `register-with`. A hung name server does not
+/// delay the others.
 public final class Registrations implements AutoCloseable {
     /// For taking everything back. A name server that does not answer in time notices that the connection closes.
     private static final Duration STOP = Duration.ofSeconds(1);
@@ -57,7 +57,8 @@ public final class Registrations implements AutoCloseable {
                 .toList();
     }
 
-    /// Takes everything back, so that clients hear with their next route that this node is gone. Idempotent.
+    /// Unregisters everything, so that clients learn with their next route update that this node is gone.
+    /// Idempotent.
     @Override
     public void close() {
         stop.countDown();
