@@ -34,9 +34,9 @@ export function problemOf(status: number, text: string): Problem {
     // Not JSON: said below.
   }
   return {
-    title: 'Unexpected answer',
+    title: 'Unexpected response',
     status,
-    detail: `the lab answered ${status} without saying why`,
+    detail: `the lab returned status ${status} without a reason`,
     hint: "look at the lab's terminal, then try again",
   };
 }
@@ -44,9 +44,9 @@ export function problemOf(status: number, text: string): Problem {
 function unreachable(e: unknown, limitMillis: number): Problem {
   const isLate = e instanceof DOMException && e.name === 'TimeoutError';
   return {
-    title: isLate ? 'No answer in time' : 'The lab cannot be reached',
+    title: isLate ? 'Request timed out' : 'The lab cannot be reached',
     status: 0,
-    detail: isLate ? `no answer within ${limitMillis / 1000} s` : 'the lab does not answer',
-    hint: 'is ./trijet up still running? What became of the request is not known.',
+    detail: isLate ? `no response within ${limitMillis / 1000} s` : 'the lab does not respond',
+    hint: 'is ./trijet up still running? The outcome of the request is unknown.',
   };
 }

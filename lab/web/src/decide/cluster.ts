@@ -8,21 +8,21 @@ export function clusterState({ node, members, groups, warnings, stuck }: Members
   const leaderless = groups.filter(({ leader }) => leader === null);
   if (leaderless.length > 0) {
     const names = leaderless.map(({ group }) => group).join(', ');
-    return { level: 'down', word: 'No leader', text: `${names}: messages can be neither sent nor read until a majority of the replicas reach each other.` };
+    return { level: 'down', word: 'No leader', text: `${names}: messages cannot be sent or read until a majority of the replicas reach each other.` };
   }
   const refusals = members.flatMap((member) => member.refusals.map((why) => `${member.node}: ${why}`));
-  if (refusals.length > 0) return { level: 'degraded', word: 'Refuses messages', text: `${refusals.join('. ')}.` };
+  if (refusals.length > 0) return { level: 'degraded', word: 'Rejecting messages', text: `${refusals.join('. ')}.` };
   const silent = members.filter(({ answers }) => !answers);
   if (silent.length > 0) {
-    return { level: 'degraded', word: 'Degraded', text: `${listed(silent)} ${silent.length === 1 ? 'does' : 'do'} not answer. Do not stop another node.` };
+    return { level: 'degraded', word: 'Degraded', text: `${listed(silent)} ${silent.length === 1 ? 'does' : 'do'} not respond. Do not stop another node.` };
   }
   const behind = groups.flatMap((group) => notInSync(group).map((node) => `${node} in ${group.group}`));
   if (behind.length > 0) return { level: 'degraded', word: 'Degraded', text: `Not in sync: ${behind.join(', ')}. Do not stop another node.` };
   const isKnown = groups.every(({ replicas }) => replicas.every(({ inSync }) => inSync !== null));
-  if (!isKnown) return { level: 'degraded', word: 'Not known', text: 'a leader does not tell how far its replicas are.' };
-  if (warnings.length > 0) return { level: 'degraded', word: 'Look at this', text: `${node}: ${warnings.join('. ')}.` };
-  if (stuck.length > 0) return { level: 'degraded', word: 'Consumers stuck', text: `All nodes answer, but messages wait for ${plural(stuck.length, 'consumer group')} that ${stuck.length === 1 ? 'does' : 'do'} not move.` };
-  return { level: 'healthy', word: 'Healthy', text: `${plural(members.length, 'node')} ${members.length === 1 ? 'answers' : 'answer'}, all replicas are in sync.` };
+  if (!isKnown) return { level: 'degraded', word: 'Unknown', text: 'a leader does not report the lag of its replicas.' };
+  if (warnings.length > 0) return { level: 'degraded', word: 'Warning', text: `${node}: ${warnings.join('. ')}.` };
+  if (stuck.length > 0) return { level: 'degraded', word: 'Consumers stuck', text: `All nodes respond, but messages are waiting for ${plural(stuck.length, 'consumer group')} that ${stuck.length === 1 ? 'does' : 'do'} not make progress.` };
+  return { level: 'healthy', word: 'Healthy', text: `${plural(members.length, 'node')} ${members.length === 1 ? 'responds' : 'respond'}, all replicas are in sync.` };
 }
 
 function listed(members: Member[]): string {

@@ -27,7 +27,7 @@ export interface Situation {
 
 const MOST_NODES = 9;
 const ADDED = 2;
-const OLD_NEWS = 'the lab does not answer: the state of the cluster is not known';
+const OLD_NEWS = 'the lab does not respond: the state of the cluster is not known';
 
 /** Why nothing may be done to any node now, or null. */
 export function haltReason({ state, isStale }: Pick<Situation, 'state' | 'isStale'>): string | null {
@@ -75,8 +75,8 @@ export function growOffer(situation: Situation): Offer {
 }
 
 function growReason({ mode, nodes }: LabState): string | null {
-  if (mode !== 'raft') return `a cluster of mode ${mode ?? 'unknown'} keeps the nodes that it was formed with`;
-  if (nodes.length + ADDED > MOST_NODES) return `a cluster has ${MOST_NODES} nodes at most, and this one has ${nodes.length}`;
+  if (mode !== 'raft') return `a cluster of mode ${mode ?? 'unknown'} cannot change its nodes`;
+  if (nodes.length + ADDED > MOST_NODES) return `a cluster has at most ${MOST_NODES} nodes, and this one has ${nodes.length}`;
   const away = nodes.find((node) => !isRunning(node));
   return away === undefined ? null : `${away.node} is ${away.state}: start it first`;
 }
@@ -96,7 +96,7 @@ function drainReason(node: Node, state: LabState): string | null {
   if (state.mode !== 'raft') return `mode ${state.mode ?? 'unknown'} cannot transfer leadership: nodes cannot be drained`;
   if (isDrained(node)) return `${node.node} is drained already`;
   if (!isRunning(node)) return `${node.node} is ${node.state}`;
-  if (!node.answers) return `${node.node} does not answer`;
+  if (!node.answers) return `${node.node} does not respond`;
   const { left, all, majority } = votersWithout(node, state);
   if (left >= majority) return null;
   return `without ${node.node} only ${left} of ${all} nodes would be left, and ${majority} are needed: start another one first`;
@@ -106,8 +106,8 @@ function drainReason(node: Node, state: LabState): string | null {
 function drainQuestion(node: Node, state: LabState): Pick<Offer, 'ask'> {
   const { left, all, majority } = votersWithout(node, state);
   if (left !== majority) return {};
-  const rest = `Drain ${node.node}? It counts for no majority until it is restarted.`;
-  return { ask: `${rest} The other ${left} of ${all} are just a majority: if one of them fails meanwhile, no message can be written.` };
+  const rest = `Drain ${node.node}? It does not count towards a quorum until it is restarted.`;
+  return { ask: `${rest} The other ${left} of ${all} are a bare majority: if one of them fails meanwhile, no message can be written.` };
 }
 
 /** Who is cut off answers the lab, and not the other members. */
@@ -144,7 +144,7 @@ export function heal(fault: Fault, halt: string | null, label = 'Heal', name = `
 
 /** Why a kind of fault cannot be injected, or null if it can. */
 export function unavailable(kind: string, kinds: readonly FaultKind[] | null): string | null {
-  if (kinds === null) return 'the lab has not said which faults it can inject';
+  if (kinds === null) return 'the lab has not reported which faults it can inject';
   const found = kinds.find((each) => each.kind === kind);
   if (found === undefined) return `this lab cannot inject '${kind}'`;
   return found.available ? null : (found.why ?? `this lab cannot inject '${kind}' here`);
@@ -171,10 +171,10 @@ function leadReason(group: Group, node: Node, leader: string | null): string | n
   if (group.mode === 'single') return 'mode single has one node only';
   if (isDrained(node)) return `${node.node} is drained: restart it first`;
   if (!isRunning(node)) return `${node.node} is ${node.state}`;
-  if (!node.answers) return `${node.node} does not answer`;
+  if (!node.answers) return `${node.node} does not respond`;
   if (group.replicas.find((replica) => replica.node === node.node)?.role === 'learner') {
-    return `${node.node} is a learner: it does not count yet`;
+    return `${node.node} is a learner: it does not vote yet`;
   }
-  if (group.automaticFailover && leader === null) return `${group.group} has no leader that could transfer it: the nodes elect one by themselves`;
+  if (group.automaticFailover && leader === null) return `${group.group} has no leader to transfer leadership from: the nodes elect one automatically`;
   return null;
 }

@@ -23,10 +23,10 @@ export interface Switch {
 export const FIRST_ACKNOWLEDGEMENT = 'first acknowledgement';
 
 const STEPS = [
-  ['detect', 'the others notice that the leader is gone', 'detectMillis'],
-  ['elect', 'they elect another', 'electMillis'],
-  ['catch up', 'its first record is safe: it acknowledges from here on', 'catchUpMillis'],
-  ['publish route', 'the nodes tell clients who leads', 'publishRouteMillis'],
+  ['detect', 'the followers detect that the leader is gone', 'detectMillis'],
+  ['elect', 'they elect a new leader', 'electMillis'],
+  ['catch up', 'its first record is committed: it acknowledges sends from here on', 'catchUpMillis'],
+  ['publish route', 'the nodes advertise the new leader to clients', 'publishRouteMillis'],
   [FIRST_ACKNOWLEDGEMENT, "the lab's own producer gets its first acknowledgement of this broker name", 'firstAcknowledgementMillis'],
 ] as const;
 
@@ -63,8 +63,8 @@ export function firstAcknowledgement(failover: Failover, { ledger, groups }: Pic
 function whyLate(millis: number, { group, from }: Failover, hasOthers: boolean): string {
   if (millis <= LONG_MILLIS) return '';
   if (millis > ROUTES_MILLIS) return `Until then the lab's own producer did not send, or not to ${group}.`;
-  const whom = hasOthers ? 'sent to the other broker names' : `still turned to ${from}`;
-  return `Until then the lab's own producer ${whom}: a client takes time to leave a node, without a load balancer up to its next route poll (30 s).`;
+  const whom = hasOthers ? 'sent to the other broker names' : `still sent to ${from}`;
+  return `Until then the lab's own producer ${whom}: without a load balancer, a client may not switch nodes until its next route poll (30 s).`;
 }
 
 /** A node that has not told its part for so long will not. */

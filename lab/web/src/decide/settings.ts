@@ -52,20 +52,20 @@ export function requestOf({ key, scope, node, value }: Change): object {
 /** What to ask before a change that may delete messages, else null. Taking back counts too: the value that returns may be lower. */
 export function questionBefore({ key, scope, node, value }: Change): string | null {
   if (!DELETING.includes(key)) return null;
-  const what = value === null ? `Take back ${key}` : `Set ${key} to ${value}`;
-  return `${what} for ${scopeName(scope, node)}? If the value gets lower, messages beyond it are deleted within seconds and cannot be brought back.`;
+  const what = value === null ? `Unset ${key}` : `Set ${key} to ${value}`;
+  return `${what} for ${scopeName(scope, node)}? If this lowers the value, messages beyond it are permanently deleted within seconds.`;
 }
 
 /** What a change did, given the settings that the node answered with. */
 export function outcomeOf({ key, scope, node, value }: Change, after: Setting[]): string {
-  const done = `${value === null ? 'Taken back' : 'Set'} for ${scopeName(scope, node)}.`;
+  const done = `${value === null ? 'Unset' : 'Set'} for ${scopeName(scope, node)}.`;
   const isHidden = scope === 'cluster' && after.some((setting) => setting.key === key && setting.source === 'node');
-  return isHidden ? `${done} Node ${node} keeps its own value until that is taken back.` : done;
+  return isHidden ? `${done} Node ${node} keeps its own value until that is unset.` : done;
 }
 
 /** The sentences for a change that failed. Without an answer it may have been made; the hint to a bad value is for programs. */
 export function failureOf({ status, detail, hint }: Problem): string[] {
-  if (status === 0) return ['the node does not answer: the setting may be changed, or not'];
+  if (status === 0) return ['the node does not respond: the setting may or may not have changed'];
   if (status === 400) return [`Not changed: ${detail}`];
   return status === 409 || status === 504 ? [detail] : [detail, hint];
 }

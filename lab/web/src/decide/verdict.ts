@@ -26,11 +26,11 @@ const WORDS: Record<Level, string> = { healthy: 'Healthy', degraded: 'Degraded',
 /** The sentence on top: the lab's verdict, unless it is old news. */
 export function verdict(state: LabState | null, news: News): Verdict {
   if (news.newsAtMillis === null || state === null) {
-    return { level: 'connecting', word: 'Connecting', text: 'waiting for the lab to answer' };
+    return { level: 'connecting', word: 'Connecting', text: 'waiting for the lab to respond' };
   }
   if (isStale(news)) {
     const since = `since ${clockTime(news.newsAtMillis)}, ${age(news.nowMillis - news.newsAtMillis)} ago`;
-    return { level: 'stale', word: 'Stale', text: `no answer from the lab ${since}; the page shows the state of that time` };
+    return { level: 'stale', word: 'Stale', text: `no response from the lab ${since}; the page shows the state at that time` };
   }
   const { level, text } = verdictOf(state);
   return { level, word: WORDS[level], text: withoutWord(text, WORDS[level]) };

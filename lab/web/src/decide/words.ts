@@ -38,7 +38,7 @@ export function age(millis: number): string {
 
 /** How old news is, or that there never was any. */
 export function heard(ageMillis: number | null): string {
-  return ageMillis === null ? 'never heard' : `last heard ${age(ageMillis)} ago`;
+  return ageMillis === null ? 'never seen' : `last seen ${age(ageMillis)} ago`;
 }
 
 /** The wall clock's time of the reader's place: 14:02:11. */

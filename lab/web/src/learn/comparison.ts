@@ -77,16 +77,16 @@ export function rows(modes: readonly ModeResult[]): Row[] {
   const crash = (title: string, cell: (crash: Crash) => Cell): Row => row(title, (mode) => (mode.crash == null ? NOT_TRIED : cell(mode.crash)));
   const split = (title: string, cell: (split: SplitBrain) => Cell): Row => row(title, (mode) => splitCell(mode.splitBrain ?? null, cell));
   return [
-    row('messages a second', ({ tps }) => plain(count(tps))),
+    row('messages per second', ({ tps }) => plain(count(tps))),
     row('latency P50 / P99 / P99.9', ({ p50Millis, p99Millis, p999Millis }) => plain(`${tenths(p50Millis)} / ${tenths(p99Millis)} / ${tenths(p999Millis)} ms`)),
-    row('broker CPU for a million', ({ cpuSecondsPerMillion }) => plain(`${tenths(cpuSecondsPerMillion)} s`)),
+    row('broker CPU per million messages', ({ cpuSecondsPerMillion }) => plain(`${tenths(cpuSecondsPerMillion)} s`)),
     crash('acknowledged, leader killed midway', ({ acknowledged }) => plain(count(acknowledged))),
     crash('lost', ({ lost }) => loss(lost, count(lost))),
     crash('duplicated', ({ duplicated }) => plain(count(duplicated))),
-    crash('refused / unknown sends', ({ failed, unknown }) => plain(`${count(failed)} / ${count(unknown)}`)),
+    crash('rejected / unknown sends', ({ failed, unknown }) => plain(`${count(failed)} / ${count(unknown)}`)),
     row('lost when the disk dies too', ({ diskLoss }) => (diskLoss == null ? NOT_TRIED : loss(diskLoss.lost, `${count(diskLoss.lost)} of ${count(diskLoss.acknowledged)}`))),
     crash('failover', ({ automatic }) => plain(automatic ? 'automatic' : 'manual')),
-    crash('switch time', ({ switchMillis, handsOffMillis }) => plain(switchMillis === null ? `not within ${duration(handsOffMillis)}` : duration(switchMillis))),
+    crash('failover time', ({ switchMillis, handsOffMillis }) => plain(switchMillis === null ? `not within ${duration(handsOffMillis)}` : duration(switchMillis))),
     crash('what the operator did then', (each) => plain(operator(each))),
     split('split brain tried', ({ twoWriters }) => ({ text: twoWriters ? 'two writers' : 'one writer', isBad: twoWriters })),
     split('acknowledged by old / new side', ({ oldSide, newSide }) => plain(`${count(oldSide)} / ${count(newSide)}`)),

@@ -7,22 +7,22 @@ export const DARK_ROOM: ClusterMission = {
   id: 'dark-room',
   title: 'The dark room',
   nodes: 3,
-  what: 'When a machine room loses its power, its nodes close no connection: they only fall silent. What happens then depends on how many replicas stood in it.',
-  question: 'Three nodes stand in two machine rooms. Does the cluster survive the loss of a room?',
+  what: 'When a machine room loses power, its nodes do not close their connections: they just stop responding. What happens next depends on how many replicas were in that room.',
+  question: 'Three nodes are in two machine rooms. Does the cluster survive the loss of a room?',
   choices: ['Yes, of either room', 'Only of the room with one node', 'No, of neither'],
   steps: [
     traffic(50),
-    darken('first', 'A room with one node goes dark', 'The node is paused, as if its room had no power. With three rooms this is all that one of them can do.'),
-    darken('second', 'A room with two nodes goes dark', 'A second node stands in the same room. The one that is left cannot tell that from a cut cable, behind which the two would go on.'),
+    darken('first', 'A room with one node goes dark', 'The node is paused, as if its room had no power. With three rooms, this is the worst that the loss of one room can do.'),
+    darken('second', 'A room with two nodes goes dark', 'A second node is in the same room. The remaining node cannot distinguish this from a network partition, in which the other two would keep running.'),
     heal('The power is back', 'The nodes find each other, and elect leaders.'),
     readBack(),
   ],
   places: [
-    { path: 'core/replication/src/main/java/io/trijet/replication/detector/HealthRule.java', what: 'when silence counts as death' },
+    { path: 'core/replication/src/main/java/io/trijet/replication/detector/HealthRule.java', what: 'when a silent node is declared down' },
     { path: 'core/consensus/src/main/java/io/trijet/consensus/Quorum.java', what: 'what a majority has, and what two zones have' },
-    { path: 'docs/zones.md', what: 'the layouts, and what each promises' },
+    { path: 'docs/zones.md', what: 'the layouts, and what each guarantees' },
   ],
-  papers: [{ ...CAP, section: '', says: 'of two sides that cannot hear each other, at most one may go on' }],
+  papers: [{ ...CAP, section: '', says: 'of two sides that cannot reach each other, at most one may continue' }],
 };
 
 function darken(as: 'first' | 'second', title: string, what: string): Step {
@@ -31,7 +31,7 @@ function darken(as: 'first' | 'second', title: string, what: string): Step {
     what,
     press: ({ state }) => {
       const node = led(state)?.leader;
-      if (node === undefined) return { label: title, calls: [], reason: 'nobody leads' };
+      if (node === undefined) return { label: title, calls: [], reason: 'there is no leader' };
       return { label: `Pause ${node}`, calls: [{ method: 'POST', path: '/v1/faults', body: { kind: 'pause', node, parameters: {} } }], reason: null, picks: { [as]: node } };
     },
     isDone: ({ state, run }) => {
@@ -41,10 +41,10 @@ function darken(as: 'first' | 'second', title: string, what: string): Step {
     },
     seen: (scene) => ({
       facts: [
-        { what: 'verdict of the lab', value: scene.state.verdict.text, isBad: scene.state.verdict.level === 'down' },
+        { what: 'cluster status', value: scene.state.verdict.text, isBad: scene.state.verdict.level === 'down' },
         { what: 'seen after', value: sincePress(scene) },
       ],
-      sentence: as === 'first' ? 'Without one node the cluster went on.' : 'Without two it stopped.',
+      sentence: as === 'first' ? 'Without one node the cluster kept running.' : 'Without two it stopped.',
       events: events(scene),
     }),
   };

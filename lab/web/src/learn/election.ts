@@ -9,14 +9,14 @@ import { RAFT } from './papers';
 export const ELECTION: ClusterMission = {
   id: 'election',
   title: 'An election',
-  what: 'The leader of a broker name is killed while messages flow. Its followers stop hearing from it, one of them asks the others for their votes in a new term, and the one with a majority leads. No operator is involved.',
+  what: 'The leader of a broker name is killed while messages flow. Its followers stop receiving heartbeats, one of them requests votes in a new term, and the candidate with a majority becomes leader. No operator is involved.',
   question: 'The leader is killed. For how long can no message be written to its broker name?',
-  choices: ['Less than a second', 'Some ten seconds, until a timeout is over', 'Until an operator starts it again'],
+  choices: ['Less than a second', 'About ten seconds, until a timeout expires', 'Until an operator starts it again'],
   steps: [
     traffic(200),
     {
       title: 'Kill the leader',
-      what: 'kill -9: it ends without a word. The others have to notice by themselves.',
+      what: 'kill -9: it exits without notice. The others have to detect the failure.',
       press: ({ state }) => {
         const found = led(state);
         if (found === null) return { label: 'Kill the leader', calls: [], reason: 'there is no leader now: wait for the election' };
@@ -31,18 +31,18 @@ export const ELECTION: ClusterMission = {
       isDone: (scene) => switchSeen(scene) !== null && isLedAnew(scene),
       seen: elected,
     },
-    startAgain('leader', 'It reads its log from the disk, hears of the higher term, and follows.'),
+    startAgain('leader', 'It reads its log from the disk, learns of the higher term, and follows.'),
     readBack(),
   ],
   places: [
-    { path: 'core/consensus/src/main/java/io/trijet/consensus/VoteHandler.java', what: 'when a member asks for votes, and when it has won' },
+    { path: 'core/consensus/src/main/java/io/trijet/consensus/VoteHandler.java', what: 'when a member requests votes, and when it has won' },
     { path: 'core/consensus/src/main/java/io/trijet/consensus/VoteRule.java', what: 'which candidates get a vote: one per term, and only with a log that is at least as up to date' },
     { path: 'core/consensus/src/main/java/io/trijet/consensus/HardState.java', what: 'term and vote, on disk before they are sent' },
   ],
   papers: [
-    { ...RAFT, section: '§5.1', says: 'terms: at most one leader in each, and a leader that hears of a higher one steps down' },
+    { ...RAFT, section: '§5.1', says: 'terms: at most one leader in each, and a leader that sees a higher one steps down' },
     { ...RAFT, section: '§5.2', says: 'leader election by randomised timeouts and a majority of votes' },
-    { ...RAFT, section: '§8', says: 'client interaction: a send without an answer is sent again, and may then be there twice' },
+    { ...RAFT, section: '§8', says: 'client interaction: a send without a response is retried, and may then be stored twice' },
   ],
 };
 
@@ -61,7 +61,7 @@ function isLedAnew(scene: Scene): boolean {
 /** As the nodes told them. */
 function votes(scene: Scene, { group, term }: Failover): string {
   const told = scene.happenings.filter((happening) => happening.kind === 'voted' && happening.group === group && happening.term === term);
-  return told.length === 0 ? 'not told' : told.map((happening) => happening.text).join(' ');
+  return told.length === 0 ? 'not reported' : told.map((happening) => happening.text).join(' ');
 }
 
 function elected(scene: Scene): Seen {

@@ -19,7 +19,7 @@ interface Grown {
 export const GROWTH: ClusterMission = {
   id: 'growth',
   title: 'A cluster grows',
-  what: 'Of three nodes one may be down, of five any two. Two nodes are added while messages are sent: they copy all that there is, and then vote. Until then the majority of the old nodes decides, and for a moment a majority of the old and one of the new are needed, so that there are never two majorities that do not know of each other.',
+  what: 'Three nodes tolerate one failure, five tolerate two. Two nodes are added while messages are sent: they replicate the whole log, and then vote. Until then a majority of the old voters decides. During the change, majorities of both the old and the new voters are needed (joint consensus), so that there are never two independent quorums.',
   question: 'What do producers notice while the cluster gets two more nodes?',
   choices: ['Nothing: every send is acknowledged', 'Sends fail until the new nodes have all messages', 'The cluster restarts, and sends fail meanwhile'],
   steps: [
@@ -57,9 +57,9 @@ export const GROWTH: ClusterMission = {
     readBack(),
   ],
   places: [
-    { path: 'core/replication/src/main/java/io/trijet/replication/election/VoterChange.java', what: 'the next step from the present voters to the wanted ones' },
+    { path: 'core/replication/src/main/java/io/trijet/replication/election/VoterChange.java', what: 'the next step from the current voters to the target voters' },
     { path: 'core/consensus/src/main/java/io/trijet/consensus/Quorum.java', what: 'a majority, also of the old and the new voters together' },
-    { path: 'lab/lab/src/main/java/io/trijet/lab/cluster/ClusterGrowth.java', what: 'how the lab makes the nodes and asks for them' },
+    { path: 'lab/lab/src/main/java/io/trijet/lab/cluster/ClusterGrowth.java', what: 'how the lab creates the nodes and adds them' },
   ],
   papers: [{ ...RAFT, section: '§6', says: 'cluster membership changes: joint consensus' }],
 };
@@ -74,8 +74,8 @@ function grown(scene: Scene): Seen {
   return {
     facts: [
       { what: 'new', value: added.join(', ') },
-      { what: 'nodes that vote', value: count(voters.length) },
-      { what: 'any of them that may fail', value: count(mayFail) },
+      { what: 'voters', value: count(voters.length) },
+      { what: 'failures tolerated', value: count(mayFail) },
       { what: 'not acknowledged meanwhile', value: count(failed), isBad: failed > 0 },
     ],
     sentence: `While ${added.join(' and ')} were added, ${failed === 0 ? 'no send' : plural(failed, 'send')} failed.`,
@@ -96,7 +96,7 @@ function survived(scene: Scene): Seen {
 function startBoth(): Step {
   return {
     title: 'Start both again',
-    what: 'They copy what they missed.',
+    what: 'They catch up on what they missed.',
     press: ({ state, run }) => {
       const away = killed(run.picked).filter((name) => !state.nodes.some((node) => node.node === name && isRunning(node)));
       return { label: `Start ${killed(run.picked).join(' and ')}`, calls: away.map((name) => onNode(name, 'start')), reason: null };

@@ -10,15 +10,15 @@ const TOLD_WITHIN_MILLIS = 5_000;
 
 export const LOG_CUT: ClusterMission = {
   id: 'log-cut',
-  title: 'A log is cut on rejoin',
-  what: 'The leader is cut off from the others while messages flow. No majority gets what it writes to its log from then on, so it acknowledges none of it. The others elect a new leader and go on. When the old one comes back, its log and theirs differ from one position on.',
+  title: 'A log is truncated on rejoin',
+  what: 'The leader is partitioned from the others while messages flow. Its new records no longer reach a majority, so it acknowledges none of them. The others elect a new leader and continue. When the old leader comes back, its log has diverged from theirs.',
   question: 'What happens to the records that only the old leader has?',
   choices: ['They are copied to the others: nothing that was written is discarded', 'They are removed from its log, because they were never acknowledged', 'Both versions stay, and clients see both'],
   steps: [
     traffic(500),
     {
-      title: 'Cut the leader off',
-      what: 'Nothing goes between it and the other members, in either direction. The lab and the clients still reach it.',
+      title: 'Isolate the leader',
+      what: 'No traffic passes between it and the other members, in either direction. The lab and the clients still reach it.',
       press: ({ state, kinds }) => {
         const found = led(state);
         if (found === null) return { label: 'Isolate the leader', calls: [], reason: 'there is no leader now: wait for the election' };
@@ -41,7 +41,7 @@ export const LOG_CUT: ClusterMission = {
     },
     {
       title: 'Heal',
-      what: 'The old leader hears of the higher term, follows, and compares its log with that of the new leader.',
+      what: 'The old leader learns of the higher term, follows, and compares its log with that of the new leader.',
       press: ({ state, run }) => {
         const node = text(run.picked, 'leader');
         const fault = state.faults.find((each) => each.kind === 'isolate' && each.node === node);
@@ -60,7 +60,7 @@ export const LOG_CUT: ClusterMission = {
   places: [
     { path: 'core/consensus/src/main/java/io/trijet/consensus/TermHistory.java', what: 'where two logs diverge, from the first position of each term' },
     { path: 'core/replication/src/main/java/io/trijet/replication/follower/AppendReceiver.java', what: 'truncates the log there, keeps the tail in diverged/, and appends what the leader sends' },
-    { path: 'lab/lab/src/main/java/io/trijet/lab/watch/EventRule.java', what: 'reports a cut, from the bytes that the node itself counts' },
+    { path: 'lab/lab/src/main/java/io/trijet/lab/watch/EventRule.java', what: 'reports a truncation, from the bytes that the node itself counts' },
   ],
   papers: [
     { ...RAFT, section: '§5.3', says: 'log replication: a follower deletes what conflicts with its leader' },
@@ -75,9 +75,9 @@ function cutOff(scene: Scene): Seen {
   const tail = replica?.end == null || replica.safeEnd === null ? null : replica.end - replica.safeEnd;
   return {
     facts: [
-      { what: `end of the log of ${leader}`, value: replica?.end == null ? 'not told' : count(replica.end) },
-      { what: 'safe end that it knows', value: replica?.safeEnd == null ? 'not told' : count(replica.safeEnd) },
-      { what: 'written, and not acknowledged', value: tail === null ? 'not told' : bytes(tail) },
+      { what: `end of the log of ${leader}`, value: replica?.end == null ? 'not reported' : count(replica.end) },
+      { what: 'its safe end', value: replica?.safeEnd == null ? 'not reported' : count(replica.safeEnd) },
+      { what: 'written, and not acknowledged', value: tail === null ? 'not reported' : bytes(tail) },
       { what: 'leader now', value: `${group?.leader ?? 'none'} in term ${group?.term ?? '?'}` },
     ],
     sentence: tail === null ? '' : `${leader} had ${bytes(tail)} in its log that were not known to be on a majority of the replicas.`,
@@ -93,9 +93,9 @@ function cuts(scene: Scene): string[] {
 
 function rejoined(scene: Scene): Seen {
   const told = cuts(scene);
-  const sentence = told.length > 0 ? told.join(' ') : 'Nothing was cut: it had no records that the others lacked. More traffic makes that more likely.';
+  const sentence = told.length > 0 ? told.join(' ') : 'Nothing was truncated: it had no records that the others lacked. More traffic makes that more likely.';
   return {
-    facts: [{ what: 'logs cut', value: count(told.length) }],
+    facts: [{ what: 'logs truncated', value: count(told.length) }],
     sentence,
     events: events(scene),
   };

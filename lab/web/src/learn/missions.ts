@@ -15,7 +15,7 @@ import { TWO_OF_THREE } from './two-of-three';
 /** In the order in which they are offered. */
 export const MISSIONS: readonly Mission[] = [...BUGS, ELECTION, LOG_CUT, TWO_OF_THREE, SLOW_NODE, DARK_ROOM, GROWTH];
 
-const OLD_NEWS = 'the lab does not answer';
+const OLD_NEWS = 'the lab does not respond';
 
 /** One that brings clusters of its own while the learner's nodes stand still. */
 export function errand(operations: readonly Operation[]): Operation | null {
@@ -26,7 +26,7 @@ export function errand(operations: readonly Operation[]): Operation | null {
 export function errandReason(situation: Situation | null, operations: readonly Operation[]): string | null {
   if (situation === null || situation.isStale) return OLD_NEWS;
   const running = errand(operations);
-  return running === null ? haltReason(situation) : `${running.kind} runs: wait for it or cancel it`;
+  return running === null ? haltReason(situation) : `${running.kind} is running: wait for it or cancel it`;
 }
 
 /** Why a mission cannot begin, or go on, now. */
@@ -42,7 +42,7 @@ function clusterReason(mission: Mission, run: Run | null, state: LabState): stri
   if (state.mode !== 'raft') return `mode ${state.mode} has no elections: this needs mode raft (./trijet up --mode raft --fresh discards this cluster's data)`;
   if (state.nodes.length < 3) return 'this needs three nodes: start them with ./trijet up';
   if (mission.nodes !== undefined && state.nodes.length !== mission.nodes) {
-    return `this is about a cluster of ${mission.nodes} nodes, and this one has ${state.nodes.length}`;
+    return `this mission needs a cluster of ${mission.nodes} nodes, and this one has ${state.nodes.length}`;
   }
   if (run !== null && (run.done.length > 0 || run.pressedMillis !== null)) return null;
   const away = state.nodes.find((node) => !isUp(node));

@@ -6,11 +6,11 @@ import { events, heal, isLedWithout, led, readBack, sincePress, traffic } from '
 const LATE_MILLIS = 100;
 
 const slowDown: Step = {
-  title: 'Make a leader slow',
-  what: `All that it says to the other nodes comes ${LATE_MILLIS} ms late. That is too little for any time-out.`,
+  title: 'Slow down a leader',
+  what: `Everything that it sends to the other nodes is delayed by ${LATE_MILLIS} ms. That is too little to trigger a timeout.`,
   press: ({ state }) => {
     const leader = led(state)?.leader;
-    if (leader === undefined) return { label: 'Make a leader slow', calls: [], reason: 'nobody leads' };
+    if (leader === undefined) return { label: 'Slow down a leader', calls: [], reason: 'there is no leader' };
     const body = { kind: 'delay', node: leader, parameters: { millis: LATE_MILLIS } };
     return { label: `Delay ${leader}`, calls: [{ method: 'POST', path: '/v1/faults', body }], reason: null, picks: { slow: leader, failedThen: state.ledger.failed } };
   },
@@ -21,10 +21,10 @@ const slowDown: Step = {
     const failed = state.ledger.failed - number(run.picked, 'failedThen');
     return {
       facts: [
-        { what: `${text(run.picked, 'slow')} led nothing after`, value: took },
+        { what: `${text(run.picked, 'slow')} gave up leadership after`, value: took },
         { what: 'sends that failed meanwhile', value: String(failed), isBad: failed > 0 },
       ],
-      sentence: `${text(run.picked, 'slow')} transferred its leads after ${took}.`,
+      sentence: `${text(run.picked, 'slow')} transferred leadership after ${took}.`,
       events: events(scene),
     };
   },
@@ -33,13 +33,13 @@ const slowDown: Step = {
 export const SLOW_NODE: ClusterMission = {
   id: 'slow-node',
   title: 'The slow node',
-  what: 'A node that is dead is replaced in a moment. One that is only slow answers every heartbeat, and every message waits for it. So the nodes compare what a commit would take on each of them.',
-  question: `A leader begins to answer ${LATE_MILLIS} ms late. What happens?`,
-  choices: ['Nothing: it is alive, so it goes on leading', 'The others depose it, and some sends fail', 'It notices that itself, and transfers its leads'],
-  steps: [traffic(50), slowDown, heal('Make it fast again', 'It rests for half a minute before it leads again, and twice as long after a relapse.'), readBack()],
+  what: 'A dead leader is replaced in a moment. A slow one still sends its heartbeats, and every message waits for it. The nodes therefore compare how long a commit would take on each of them.',
+  question: `A leader starts to respond ${LATE_MILLIS} ms late. What happens?`,
+  choices: ['Nothing: it is alive, so it remains the leader', 'The others depose it, and some sends fail', 'It detects that itself, and transfers leadership'],
+  steps: [traffic(50), slowDown, heal('Make it fast again', 'It waits half a minute before it leads again, and twice as long if it becomes slow again.'), readBack()],
   places: [
-    { path: 'core/replication/src/main/java/io/trijet/replication/site/SlowRule.java', what: 'when a node is slow beside the others' },
-    { path: 'core/replication/src/main/java/io/trijet/replication/site/SlowVerdict.java', what: 'why leads do not move back and forth' },
+    { path: 'core/replication/src/main/java/io/trijet/replication/site/SlowRule.java', what: 'when a node counts as slow compared with the others' },
+    { path: 'core/replication/src/main/java/io/trijet/replication/site/SlowVerdict.java', what: 'why leadership does not flap' },
     { path: 'core/shard/src/main/java/io/trijet/shard/route/ClientMoves.java', what: 'how clients leave it without a failed send' },
   ],
   papers: [{ ...GRAY_FAILURE, section: '', says: 'a part is unhealthy for its users while the failure detector sees nothing' }],

@@ -59,9 +59,9 @@ export function events(scene: Scene): Seen['events'] {
 export function traffic(perSecond: number): Step {
   return {
     title: 'Start traffic',
-    what: `The lab's own producer sends ${count(perSecond)} messages a second and records every acknowledgement.`,
+    what: `The lab's own producer sends ${count(perSecond)} messages per second and records every acknowledgement.`,
     press: ({ state }) => ({
-      label: state.ledger.running ? 'Continue with the present traffic' : `Send ${count(perSecond)} a second`,
+      label: state.ledger.running ? 'Continue with the current traffic' : `Send ${count(perSecond)} per second`,
       calls: state.ledger.running ? [] : [{ method: 'POST', path: '/v1/traffic', body: { perSecond, size: SIZE } }],
       reason: null,
       picks: { isOurs: state.ledger.running ? 0 : 1, failedBefore: state.ledger.failed },

@@ -11,12 +11,12 @@ export const TWO_OF_THREE: ClusterMission = {
   nodes: 3,
   what: 'A message is safe once a majority has it on disk. Of three nodes that is two: one may be down without consequences, but with two down nothing can be acknowledged. If one node alone acknowledged messages, the other two could elect a leader that does not have them.',
   question: 'One of three nodes runs. What does it do with the messages that are sent to it?',
-  choices: ['Take and acknowledge them: one copy is better than none', 'Take them, and acknowledge them later', 'Refuse them, until one of the others is back'],
+  choices: ['Accept and acknowledge them: one replica is better than none', 'Accept them, and acknowledge them later', 'Reject them until one of the others is back'],
   steps: [
-    stop('first', 'Stop the first node', 'It is asked to stop, and transfers what it leads first.'),
+    stop('first', 'Stop the first node', 'It shuts down cleanly, and transfers leadership first.'),
     send(100, 'Send with two of three', 'There is a majority. How many of 100 messages are acknowledged?'),
     stop('second', 'Stop the second node', 'One node is left, without a majority.'),
-    send(20, 'Send with one of three', 'A new client tries to send, until its own time-outs are over. This can take half a minute.'),
+    send(20, 'Send with one of three', 'A new client tries to send, until its own timeouts expire. This can take half a minute.'),
     {
       title: 'Start one again',
       what: 'Two of three are a majority: they elect leaders.',
@@ -30,7 +30,7 @@ export const TWO_OF_THREE: ClusterMission = {
     send(100, 'Send again', 'The same as before, with two of three.'),
     {
       title: 'Start the other',
-      what: 'It copies what it missed.',
+      what: 'It catches up on what it missed.',
       press: ({ run }) => ({ label: `Start ${text(run.picked, 'second')}`, calls: [onNode(text(run.picked, 'second'), 'start')], reason: null }),
       isDone: ({ state }) => areAllInSync(state),
       seen: (scene) => ({ facts: [{ what: 'in sync', value: inSync(scene.state) }], sentence: '', events: events(scene) }),
@@ -39,8 +39,8 @@ export const TWO_OF_THREE: ClusterMission = {
   ],
   places: [
     { path: 'core/consensus/src/main/java/io/trijet/consensus/Quorum.java', what: 'the position up to which a majority has the log' },
-    { path: 'core/consensus/src/main/java/io/trijet/consensus/Leader.java', what: 'a leader that hears no majority steps down' },
-    { path: 'core/broker/src/main/java/io/trijet/broker/admission/AdmissionRule.java', what: 'when a node refuses clients' },
+    { path: 'core/consensus/src/main/java/io/trijet/consensus/Leader.java', what: 'a leader that loses contact with a majority steps down' },
+    { path: 'core/broker/src/main/java/io/trijet/broker/admission/AdmissionRule.java', what: 'when a node rejects clients' },
   ],
   papers: [
     { ...RAFT, section: '§5.3', says: 'an entry is committed once a majority has it' },
@@ -60,7 +60,7 @@ function stop(as: 'first' | 'second', title: string, what: string): Step {
     press: ({ state, run }) => {
       const up = state.nodes.filter((node) => isUp(node));
       const node = up.at(-1)?.node;
-      if (node === undefined) return { label: title, calls: [], reason: 'no node answers' };
+      if (node === undefined) return { label: title, calls: [], reason: 'no node responds' };
       const failedBefore = run.picked['failedBefore'] ?? state.ledger.failed;
       return { label: `Stop ${node}`, calls: [onNode(node, 'stop')], reason: null, picks: { [as]: node, failedBefore } };
     },
@@ -78,8 +78,8 @@ function stopped(scene: Scene): Seen {
   const answering = scene.state.nodes.filter((node) => isUp(node)).length;
   return {
     facts: [
-      { what: 'nodes that answer', value: `${answering} of ${scene.state.nodes.length}` },
-      { what: 'verdict of the lab', value: scene.state.verdict.text, isBad: scene.state.verdict.level === 'down' },
+      { what: 'responding nodes', value: `${answering} of ${scene.state.nodes.length}` },
+      { what: 'cluster status', value: scene.state.verdict.text, isBad: scene.state.verdict.level === 'down' },
     ],
     sentence: '',
     events: events(scene),

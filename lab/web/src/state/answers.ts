@@ -51,5 +51,5 @@ export function useAnswer<T>(path: string | null, everyMillis = 0, subject = pat
 /** Where nobody answered, there are no words of the node. */
 export function ofNode(problem: Problem): Problem {
   if (problem.status !== 0) return problem;
-  return { ...problem, detail: 'the node does not answer', hint: 'Every other node of the cluster has this page too.' };
+  return { ...problem, detail: 'the node does not respond', hint: 'Every other node of the cluster also serves this page.' };
 }

@@ -72,7 +72,7 @@ export class Store implements Listener {
   /** Why nothing can be asked of the cluster now, or null. */
   readonly halt = computed<string | null>(() => {
     const situation = this.situation.value;
-    if (situation === null) return 'the lab does not answer';
+    if (situation === null) return 'the lab does not respond';
     return haltReason(situation) ?? (situation.state.mode === null ? 'there is no cluster yet' : null);
   });
 
@@ -198,7 +198,7 @@ export class Store implements Listener {
     const isBad = acknowledged < number;
     const text = `${count(acknowledged)} of ${count(number)} acknowledged in ${duration(elapsedMillis)}; ${rest}.`;
     this.lastSend.value = text;
-    this.tell({ isBad, text, hint: firstError === '' ? '' : `The first said: ${firstError}` });
+    this.tell({ isBad, text, hint: firstError === '' ? '' : `First error: ${firstError}` });
   }
 
   async setTraffic(perSecond: number, size: number): Promise<void> {

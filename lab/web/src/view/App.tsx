@@ -48,7 +48,7 @@ export function App({ store }: { store: Store }) {
   return (
     <>
       <a class="skip" href="#main" onClick={(event) => (event.preventDefault(), main.current?.focus())}>
-        Skip to the view
+        Skip to content
       </a>
       <header>
         <h1>Trijet lab</h1>

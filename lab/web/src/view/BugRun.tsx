@@ -26,7 +26,7 @@ export function BugRun({ store, mission }: { store: Store; mission: BugMission }
           isBusy={store.pending.value.has(mission.id)}
           onPress={() => void learning.show(mission)}
         />
-        <span class="facts">On clusters of its own, for a minute or two. Your nodes are stopped meanwhile, and started again afterwards.</span>
+        <span class="facts">This runs on separate clusters and takes a minute or two. Your nodes are stopped meanwhile, and started again afterwards.</span>
       </div>
       {operation !== null && <OperationStands store={store} operation={operation} />}
       {isForgotten && <p class="hint">The lab was restarted and has no result. Show it again.</p>}

@@ -72,7 +72,7 @@ function Repair({ store, run }: { store: Store; run: Run }) {
   if (state === null || isBegun || repairs(state).length === 0) return null;
   return (
     <div class="row">
-      <PlainButton label="Repair the cluster" reason={store.isStale.value ? 'the lab does not answer' : null} isBusy={store.pending.value.has(BUSY)} onPress={() => void store.learning.repair()} />
+      <PlainButton label="Repair the cluster" reason={store.isStale.value ? 'the lab does not respond' : null} isBusy={store.pending.value.has(BUSY)} onPress={() => void store.learning.repair()} />
       <span class="facts">heals all faults and starts all nodes that are down</span>
     </div>
   );

@@ -23,7 +23,7 @@ export function Comparison({ store }: { store: Store }) {
     <section class="panel mission" aria-label="Compare the modes">
       <h2>Compare the modes</h2>
       <p>
-        Each mode gets the same load on clusters of its own: how fast it is, then what it loses when its leader is killed, when the leader's disk is lost, too, and when the leader is cut off while
+        Each mode gets the same load on separate clusters. The lab measures how fast it is, then what it loses when its leader is killed, when the leader's disk is lost, too, and when the leader is partitioned while
         clients reach both sides. Your nodes are stopped meanwhile, and started again afterwards. With {count(DEFAULT_MESSAGES)} messages it takes about a minute for each mode.
       </p>
       <fieldset class="expectation" disabled={isRunning}>
@@ -70,7 +70,7 @@ function Measured({ result, endedMillis }: Compared) {
   const modes = modesOf(result);
   return (
     <>
-      <div class="scroll" tabIndex={0} role="region" aria-label="The modes beside each other">
+      <div class="scroll" tabIndex={0} role="region" aria-label="The modes side by side">
         <table class="data compared">
           <caption class="facts">Measured {dayAndTime(endedMillis)}.</caption>
           <thead>

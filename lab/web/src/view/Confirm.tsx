@@ -11,7 +11,7 @@ interface ConfirmProps {
 }
 
 /** Asks before something is done that cannot be taken back. The browser keeps the focus inside. */
-export function Confirm({ question, yes, no = 'Keep it as it is', onYes, onNo }: ConfirmProps) {
+export function Confirm({ question, yes, no = 'Cancel', onYes, onNo }: ConfirmProps) {
   const id = useId();
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {

@@ -36,7 +36,7 @@ export function EventList({ happenings, selected, onSelect }: EventListProps) {
         {happenings.length > SHOWN && <span class="facts"> the latest {SHOWN} of {happenings.length} in this window</span>}
       </h2>
       {shown.length === 0 ? (
-        <p class="facts">Nothing happened in this window.</p>
+        <p class="facts">No events in this window.</p>
       ) : (
         <ul
           ref={list}

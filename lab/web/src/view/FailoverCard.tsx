@@ -95,9 +95,9 @@ function Others({ failovers }: { failovers: readonly Failover[] }) {
   if (failovers.length === 0) return null;
   return (
     <details>
-      <summary>Other changes of leader: {failovers.length}</summary>
+      <summary>Other leader changes: {failovers.length}</summary>
       <table class="data">
-        <caption class="unseen">Other changes of leader, the latest first</caption>
+        <caption class="unseen">Other leader changes, the latest first</caption>
         <thead>
           <tr>
             <th scope="col">when</th>

@@ -19,7 +19,7 @@ export function Faults({ store }: { store: Store }) {
   return (
     <div class="faults">
       <Active store={store} state={state} />
-      {kinds === null && <section class="panel empty">The lab has not said which faults it can inject.</section>}
+      {kinds === null && <section class="panel empty">The lab has not reported which faults it can inject.</section>}
       {pairs.length > 0 && <Links store={store} state={state} kinds={pairs} />}
       {single.length > 0 && <OnNodes store={store} state={state} kinds={single} />}
     </div>
@@ -211,7 +211,7 @@ function KindRow({ store, state, kind }: { store: Store; state: LabState; kind: 
     <li>
       <span class="title">
         {titleOf(kind).word} <span class="facts">{titleOf(kind).what}</span>
-        {!kind.available && <span class="facts"> not available here: {kind.why ?? 'the lab does not say why'}</span>}
+        {!kind.available && <span class="facts"> not available here: {kind.why ?? 'no reason given'}</span>}
       </span>
       <span class="row">
         <Settings kind={kind} values={parameters} onChange={setValues} />
@@ -239,6 +239,6 @@ function nodeFault(kind: FaultKind, node: string, parameters: Record<string, num
     reason: halt ?? (kind.available ? null : (kind.why ?? 'not possible here')),
   };
   return kind.kind === 'wipe'
-    ? { ...offer, ask: `Delete all data of ${node}? It starts empty and copies everything from the others. What they do not have is lost.` }
+    ? { ...offer, ask: `Delete all data of ${node}? It starts empty and copies everything from the others. Data that only this node has is lost.` }
     : offer;
 }

@@ -37,7 +37,7 @@ export function Learn({ store }: { store: Store }) {
 function stateOf(store: Store, mission: Mission): string {
   const note = store.learning.note(mission);
   if (note.finishedMillis !== null) return 'done';
-  if (isBug(mission)) return store.learning.operation(mission)?.state === 'running' ? 'runs' : '';
+  if (isBug(mission)) return store.learning.operation(mission)?.state === 'running' ? 'running' : '';
   const { done } = note.run ?? NEW_RUN;
   return note.run === null ? '' : `${done.length} of ${(mission as ClusterMission).steps.length}`;
 }

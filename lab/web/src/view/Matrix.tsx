@@ -21,7 +21,7 @@ export function Matrix({ store }: { store: Store }) {
     );
   }
   return (
-    <section class="panel matrix" aria-label="Groups and nodes" tabIndex={0}>
+    <section class="panel matrix" aria-label="Broker names and nodes" tabIndex={0}>
       <table>
         <thead>
           <tr>
@@ -108,7 +108,7 @@ function SeatWords({ place, isOld, isPreferred }: { place: Seat; isOld: boolean;
   switch (place.kind) {
     case 'leads':
       return isOld ? (
-        <span class="role">was leader when last heard</span>
+        <span class="role">was leader when last seen</span>
       ) : (
         <span class="role lead">
           <LeaderMark /> leader
@@ -142,7 +142,7 @@ function SeatWords({ place, isOld, isPreferred }: { place: Seat; isOld: boolean;
 }
 
 function SeatFacts({ place }: { place: Seat }) {
-  if (place.kind === 'drained') return <div class="facts">counts for no majority until it is restarted</div>;
+  if (place.kind === 'drained') return <div class="facts">not part of a quorum until restarted</div>;
   const replica = 'replica' in place ? place.replica : null;
   if (replica === null) return place.kind === 'silent' ? <div class="facts">for {age(place.silentMillis)}</div> : null;
   const isOld = place.kind === 'silent' || place.kind === 'down';

@@ -6,7 +6,7 @@ import { PlainButton, Press } from './Press';
 /** What became of what was asked for. What is past is out of sight, unless the pointer is on it. */
 export function Notices({ store }: { store: Store }) {
   return (
-    <div class="notices" role="log" aria-label="Answers" aria-live="polite">
+    <div class="notices" role="log" aria-label="Results" aria-live="polite">
       {store.notices.value.map((notice) => (
         <p key={notice.id} class={`notice ${notice.isBad ? 'bad' : ''} ${notice.isPast ? 'past' : ''}`}>
           <span>
@@ -42,7 +42,7 @@ export function RunningOperations({ store }: { store: Store }) {
             <PlainButton
               label="Cancel"
               name={`Cancel ${operation.kind}`}
-              reason={store.isStale.value ? 'the lab does not answer' : null}
+              reason={store.isStale.value ? 'the lab does not respond' : null}
               isBusy={store.pending.value.has(`cancel ${operation.id}`)}
               onPress={() => void store.cancel(operation)}
             />

@@ -17,7 +17,7 @@ export function OperationStands({ store, operation }: { store: Store; operation:
           <PlainButton
             label="Cancel"
             name={`Cancel ${operation.kind} here`}
-            reason={store.isStale.value ? 'the lab does not answer' : null}
+            reason={store.isStale.value ? 'the lab does not respond' : null}
             isBusy={store.pending.value.has(`cancel ${operation.id}`)}
             onPress={() => void store.cancel(operation)}
           />

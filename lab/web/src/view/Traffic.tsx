@@ -34,10 +34,10 @@ export function Traffic({ store }: { store: Store }) {
         />
       </div>
       <p class="facts">
-        <span role="status">{running ? `Sending ${count(state.ledger.perSecond)} a second.` : 'No traffic.'}</span>{' '}
+        <span role="status">{running ? `Sending ${count(state.ledger.perSecond)} per second.` : 'No traffic.'}</span>{' '}
         {acknowledged === null ? 'Acknowledged messages are not counted yet' : `${count(acknowledged)} acknowledged so far`}, {count(failed)} failed.
       </p>
-      {store.lastSend.value !== null && <p class="facts">Sent last: {store.lastSend.value}</p>}
+      {store.lastSend.value !== null && <p class="facts">Last send: {store.lastSend.value}</p>}
     </section>
   );
 }

@@ -28,7 +28,7 @@ export function TrafficCharts({ store }: { store: Store }) {
   const window = { fromMillis: from, untilMillis: until };
   return (
     <div class="charts">
-      <Chart title="Throughput, messages a second" lines={RATE} data={rate} window={window} markers={lines} say={count} />
+      <Chart title="Throughput, messages per second" lines={RATE} data={rate} window={window} markers={lines} say={count} />
       <Chart title="Acknowledgement latency" lines={LATENCY} data={latency} window={window} markers={lines} say={duration} scale="log" />
     </div>
   );

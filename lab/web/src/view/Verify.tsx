@@ -15,7 +15,7 @@ export function Verify({ store }: { store: Store }) {
         <h2>Verify all messages</h2>
         <p>
           The lab records every acknowledged message{state?.ledger.acknowledged == null ? '' : `, ${count(state.ledger.acknowledged)} so far`}. Verify reads all of them
-          back from every node that answers, and compares the logs byte for byte. Traffic pauses meanwhile.
+          back from every node that responds, and compares the logs byte for byte. Traffic pauses meanwhile.
         </p>
         <VerifyButton store={store} label="Verify now" tone="primary" />
       </section>

@@ -53,7 +53,7 @@ test('a silent leader is not shown as leader, but with its age', async () => {
     state.verdict = { level: 'degraded', text: 'Degraded: n0 is silent for 6 s' };
   });
   await seat('broker-a', 'n0').getByText('silent, was leader').waitFor();
-  await seat('broker-a', 'n0').getByText('last heard 6 s ago').waitFor();
+  await seat('broker-a', 'n0').getByText('last seen 6 s ago').waitFor();
   await page.getByRole('rowheader', { name: 'broker-a' }).getByText('no leader').waitFor();
   expect(await shownLeaders('broker-a')).toBe(0);
   await page.getByRole('columnheader', { name: 'n0' }).getByText('silent for 6 s', { exact: true }).waitFor();
@@ -78,9 +78,9 @@ test('of two that claim the lead the one of the older term is not believed', asy
 
 test('when the stream drops, the page says since when it is stale, shows no leaders and disables actions', async () => {
   lab.goDown();
-  await page.getByText(/no answer from the lab since \d\d:\d\d:\d\d, \d+ s ago/).waitFor();
+  await page.getByText(/no response from the lab since \d\d:\d\d:\d\d, \d+ s ago/).waitFor();
   expect(await page.locator('.matrix .leader-mark').count()).toBe(0);
-  await seat('broker-a', 'n0').getByText('was leader when last heard').waitFor();
+  await seat('broker-a', 'n0').getByText('was leader when last seen').waitFor();
   const kill = page.getByRole('button', { name: 'Kill n0' });
   expect(await kill.getAttribute('aria-disabled')).toBe('true');
   await kill.click({ force: true });
@@ -95,7 +95,7 @@ test('when the stream drops, the page says since when it is stale, shows no lead
 
 test('a stream that stays open and says nothing is stale too', async () => {
   lab.fallSilent();
-  await page.getByText(/no answer from the lab since/).waitFor();
+  await page.getByText(/no response from the lab since/).waitFor();
   lab.comeBack();
   await page.getByText('last failover 00:04:12').waitFor();
 });
@@ -133,7 +133,7 @@ test('a drained node is marked as that, can be restarted, and does not lead', as
 test('to drain a node that the others cannot do without is asked about', async () => {
   await page.getByRole('button', { name: 'Drain n2' }).click();
   const question = page.getByRole('dialog');
-  await question.getByText('just a majority').waitFor();
+  await question.getByText('a bare majority').waitFor();
   expect(lab.asked).toEqual([]);
   await question.getByRole('button', { name: 'Drain' }).click();
   await expect.poll(() => lab.asked).toMatchObject([{ method: 'POST', path: '/v1/nodes/n2/drain' }]);
@@ -163,7 +163,7 @@ test('while the nodes are stopped on purpose nothing starts them, sends to them 
   await page.getByRole('button', { name: 'An election' }).click();
   await page.getByRole('radio').first().check();
   expect(await page.getByRole('button', { name: 'Repair the cluster' }).count()).toBe(0);
-  await isOff('Step 1 of 4: Send 200 a second');
+  await isOff('Step 1 of 4: Send 200 per second');
   expect(lab.asked).toEqual([]);
 });
 
@@ -194,7 +194,7 @@ test('a replica that lags is shown with its bytes, in the matrix, on top and as 
 test('an action that fails shows what is wrong and what to do', async () => {
   lab.refuse('POST', '/v1/groups/broker-a/transfer', { status: 409, detail: 'n1 is 40 MiB behind', hint: 'wait until it has caught up, or choose n2' });
   await page.getByRole('button', { name: 'Make leader: n1 of broker-a' }).click();
-  const log = page.getByRole('log', { name: 'Answers' });
+  const log = page.getByRole('log', { name: 'Results' });
   await log.getByText('n1 is 40 MiB behind').waitFor();
   await log.getByText('wait until it has caught up, or choose n2').waitFor();
   await picture(page, 'refused');
@@ -203,7 +203,7 @@ test('an action that fails shows what is wrong and what to do', async () => {
 test('an action whose answer never came says that nobody knows', async () => {
   await page.route('**/v1/nodes/n0/kill', (route) => route.abort('connectionreset'));
   await page.getByRole('button', { name: 'Kill n0' }).click();
-  await page.getByText('What became of the request is not known').waitFor();
+  await page.getByText('The outcome of the request is unknown').waitFor();
 });
 
 test('lost messages are named, loudly', async () => {

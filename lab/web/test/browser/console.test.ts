@@ -148,18 +148,18 @@ describe('the console', () => {
 
   test('says what hurts first, and never calls in sync what nobody told', async () => {
     await go('cluster');
-    await page.getByText('3 nodes answer, all replicas are in sync.').waitFor();
+    await page.getByText('3 nodes respond, all replicas are in sync.').waitFor();
     const without = members();
     without.members[2] = { ...without.members[2]!, answers: false, silentMillis: 9_000, startedAtMillis: null, diskUsed: null, messagesInPerSecond: null, messagesOutPerSecond: null };
     for (const group of without.groups) group.replicas[2] = { node: 'mq3', end: null, lagBytes: null, inSync: null };
     without.groups[2]!.leader = 'mq1';
     say('members', without);
-    await page.getByText('mq3 does not answer. Do not stop another node.').waitFor();
+    await page.getByText('mq3 does not respond. Do not stop another node.').waitFor();
     const rows = page.getByRole('table', { name: 'Broker names' }).getByRole('row');
     for (const row of (await rows.all()).slice(1)) expect(await row.getByRole('cell').last().textContent()).toBe('not known');
 
     without.groups[1]!.leader = null;
-    await page.getByText('broker-b: messages can be neither sent nor read').waitFor();
+    await page.getByText('broker-b: messages cannot be sent or read').waitFor();
   });
 
   test('shows the body of a message as text, whatever is in it', async () => {
@@ -191,9 +191,9 @@ describe('the console', () => {
 
   test('sends a dead letter again once for a double click, and tells a refusal in words', async () => {
     await go('dead-letters?consumer=billing');
-    const button = page.getByRole('button', { name: /^Send (again|once more): / });
+    const button = page.getByRole('button', { name: /^Redrive( again)?: / });
     await button.dblclick();
-    await page.getByText(/^Sent again at /).waitFor();
+    await page.getByText(/^Redriven at /).waitFor();
     const asked = node.asked.filter(({ path }) => path === AGAIN);
     expect(asked.map(({ body }) => body)).toEqual([{ consumer: 'billing', id: message('').id, sentAgain: 0 }]);
 
@@ -207,7 +207,7 @@ describe('the console', () => {
     node.answers.set('GET /v1/console/topics', { status: 200, body: { count: 2_002, topics: topics(0) } });
     await go('topics');
     await page.getByRole('heading', { name: '2,002 topics' }).waitFor();
-    const header = page.getByRole('columnheader', { name: 'messages kept' });
+    const header = page.getByRole('columnheader', { name: 'messages retained' });
     await header.getByRole('button').click();
     await expect.poll(() => header.getAttribute('aria-sort')).toBe('descending');
     expect(await header.getByRole('button').evaluate((button) => button === document.activeElement)).toBe(true);
@@ -223,10 +223,10 @@ describe('the console', () => {
     await page.getByText('1 to 100 of 2,002').waitFor();
 
     await go('topics?sort=-bytes');
-    await expect.poll(() => page.getByRole('columnheader', { name: 'size, about' }).getAttribute('aria-sort')).toBe('descending');
+    await expect.poll(() => page.getByRole('columnheader', { name: 'approx. size' }).getAttribute('aria-sort')).toBe('descending');
     await page.getByRole('cell', { name: '…' }).first().waitFor();
     await go('topics?name=orders');
-    await page.getByText('120,331 messages kept, about 120 MiB; read and write.').waitFor();
+    await page.getByText('120,331 messages retained, about 120 MiB; read and write.').waitFor();
     await page.getByText('reserve.size=10GiB').waitFor();
   });
 
@@ -234,7 +234,7 @@ describe('the console', () => {
     const queue = { topic: 'orders', group: 'broker-a', queue: 0, next: 5, end: 1_000, lag: 40, inFlight: 32, retried: 7, waitingSinceMillis: null, owner: null, locked: false };
     say('consumer', { ...USUAL, consumer: 'billing', lag: 40, waitingSinceMillis: null, clients: 0, deadLetters: 0, queues: [queue], connected: [] });
     await go('consumers?name=billing');
-    await page.getByRole('columnheader', { name: 'of them in flight' }).waitFor();
+    await page.getByRole('columnheader', { name: 'in flight' }).waitFor();
     await page.getByRole('row', { name: 'orders / broker-a / 0 5 1,000 40 32 7' }).waitFor();
   });
 
@@ -245,10 +245,10 @@ describe('the console', () => {
     ];
     say('traffic', { count: 2, rows, missing: ['mq3'] });
     await go('traffic');
-    await page.getByRole('navigation', { name: 'Traffic of' }).getByRole('link', { name: 'Senders' }).click();
+    await page.getByRole('navigation', { name: 'Traffic of' }).getByRole('link', { name: 'Producers' }).click();
     await expect.poll(() => page.url()).toContain('#/traffic?by=sender');
     await page.getByRole('row', { name: 'team-b 9,000,000 8.6 GiB' }).waitFor();
-    await page.getByText('What mq3 counted is missing.').waitFor();
+    await page.getByText('Counts from mq3 are missing.').waitFor();
     const asked = page.waitForRequest((request) => request.url().includes('/v1/console/traffic?'));
     await page.getByRole('columnheader', { name: 'messages' }).getByRole('button').click();
     expect(Object.fromEntries(new URL((await asked).url()).searchParams)).toMatchObject({ by: 'sender', sort: '-messages' });
@@ -270,32 +270,32 @@ describe('the console', () => {
     const letters = Array.from({ length: 4 }, (_, row) => message(`{"order":${row}}`, { id: `ID${row}`, sentAgainAtMillis: row === 1 ? [Date.now()] : [] }));
     say('dead-letters', { messages: letters, next: null });
     await go('dead-letters?consumer=billing');
-    const all = page.getByRole('button', { name: 'Send all again', exact: true });
+    const all = page.getByRole('button', { name: 'Redrive all', exact: true });
     await all.first().click();
-    await page.getByText('Send 3 dead letters again to billing?').waitFor();
+    await page.getByText('Redrive 3 dead letters to billing?').waitFor();
     expect(node.asked.some(({ path }) => path === AGAIN)).toBe(false);
     await page.keyboard.press('Escape');
     await all.first().click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Send all again' }).click();
-    await page.getByText('3 of 3 dead letters sent again.').waitFor();
+    await page.getByRole('dialog').getByRole('button', { name: 'Redrive all' }).click();
+    await page.getByText('3 of 3 dead letters redriven.').waitFor();
     const asked = node.asked.filter(({ path }) => path === AGAIN);
     expect(asked.map(({ body }) => body)).toEqual(['ID3', 'ID2', 'ID0'].map((id) => ({ consumer: 'billing', id, sentAgain: 0 })));
 
     node.refuse('POST', AGAIN, { status: 409, detail: 'there is no consumer group billing', hint: 'create it' });
     await all.first().click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Send all again' }).click();
-    await page.getByText('0 of 3 dead letters sent again. There is no consumer group billing. Create it.').waitFor();
+    await page.getByRole('dialog').getByRole('button', { name: 'Redrive all' }).click();
+    await page.getByText('0 of 3 dead letters redriven. There is no consumer group billing. Create it.').waitFor();
   });
 
   test('sets a value, shows its origin, keeps a refused one in the form, and takes it back', async () => {
     const value = page.getByLabel('Value', { exact: true });
     const confirm = () => page.getByRole('dialog').getByRole('button', { name: 'Change it' }).click();
     await go('settings');
-    await page.getByLabel('Part of the key').fill('retent');
+    await page.getByLabel('Filter by key').fill('retent');
     await page.getByRole('heading', { name: '1 setting of node mq2' }).waitFor();
     await page.getByRole('link', { name: 'retention' }).click();
     await page.getByText('On node mq2: 72h (default)').waitFor();
-    expect(await page.getByRole('button', { name: 'Take back' }).getAttribute('aria-disabled')).toBe('true');
+    expect(await page.getByRole('button', { name: 'Unset' }).getAttribute('aria-disabled')).toBe('true');
 
     await value.fill('48h');
     await value.press('Enter');
@@ -319,10 +319,10 @@ describe('the console', () => {
     await requireAccessible(page);
 
     await page.getByLabel('Applies to').selectOption('cluster');
-    await page.getByRole('button', { name: 'Take back' }).click();
+    await page.getByRole('button', { name: 'Unset' }).click();
     sayRetention('72h', 'default');
     await confirm();
-    await page.getByRole('status').getByText('Taken back for the cluster.').waitFor();
+    await page.getByRole('status').getByText('Unset for the cluster.').waitFor();
     await page.getByText('On node mq2: 72h (default)').waitFor();
     expect(node.asked.map(({ body }) => body)).toEqual([
       { scope: 'cluster', set: { retention: '48h' } },
@@ -339,7 +339,7 @@ describe('the console', () => {
       await page.getByText('Other machines reach this port, so this needs a user of the cluster.').waitFor();
       const link = () => page.getByRole('link', { name: 'Log in' }).getAttribute('href');
       await expect.poll(async () => new URL((await link())!, node.url).searchParams.get('view')).toBe(`#/${view}`);
-      expect(await page.getByRole('button', { name: /^(Send |Set$|Take back$)/ }).count()).toBe(0);
+      expect(await page.getByRole('button', { name: /^(Redrive|Set$|Unset$)/ }).count()).toBe(0);
     }
   });
 
@@ -347,7 +347,7 @@ describe('the console', () => {
     say('access', { mayChange: false, why: 'no matched policies', mayRedrive: true, mayChangeGroup: false, person: 'ann' });
     await page.goto('about:blank');
     await go('dead-letters?consumer=billing');
-    await page.getByRole('button', { name: /^Send again: / }).waitFor();
+    await page.getByRole('button', { name: /^Redrive: / }).waitFor();
     await go('consumers?name=billing');
     await page.getByText('to reset or pause this group').waitFor();
     expect(await page.getByRole('region', { name: 'Actions' }).count()).toBe(0);
@@ -363,9 +363,9 @@ describe('the console', () => {
 
   test('keeps what it knew when the node falls silent, and says so', async () => {
     await go('cluster');
-    await page.getByText('3 nodes answer').waitFor();
+    await page.getByText('3 nodes respond').waitFor();
     node.goDown();
-    await page.getByText('The node does not answer. Every other node of the cluster has this page too. What follows is older.').waitFor();
+    await page.getByText('The node does not respond. Every other node of the cluster also serves this page. The data below is stale.').waitFor();
     expect(await page.getByRole('table', { name: 'Nodes' }).count()).toBe(1);
   });
 
@@ -375,7 +375,7 @@ describe('the console', () => {
       for (const view of ['cluster', 'history', 'access', 'topics', 'topics?name=orders', 'consumers', 'consumers?name=billing', 'messages?topic=orders', 'dead-letters?consumer=billing', 'settings?key=retention', 'settings']) {
         await look.goto(`${node.url}/console#/${view}`);
         await look.locator('main .panel').last().waitFor();
-        await expect.poll(() => look.getByText('Asking the node').count()).toBe(0);
+        await expect.poll(() => look.getByText('Loading from the node').count()).toBe(0);
         await requireAccessible(look);
         expect(await look.evaluate(() => document.documentElement.scrollWidth - innerWidth), view).toBeLessThanOrEqual(0);
         await picture(look, `console-${view.replace(/\W.*/, '')}-${scheme}`);

@@ -136,7 +136,7 @@ test('an election is gone through by the keyboard alone, and every number is of 
   await tabTo(page, page.getByRole('radio').first());
   await page.keyboard.press('Space');
   lab.change((state) => (state.sample = { ...state.sample!, acknowledgedPerSecond: 498 }));
-  await press(page, 'Step 1 of 4: Continue with the present traffic');
+  await press(page, 'Step 1 of 4: Continue with the current traffic');
   await press(page, 'Step 2 of 4: Kill n0, which leads broker-a');
   await expect.poll(() => lab.asked.at(-1)).toMatchObject({ method: 'POST', path: '/v1/nodes/n0/kill' });
   lab.change((state) => {
@@ -181,12 +181,12 @@ test('a step that the lab refuses says why, and can be tried again', async () =>
   const page = await learn();
   lab.state.ledger.running = false;
   lab.refuse('POST', '/v1/traffic', { status: 409, detail: 'the ledger is full', hint: 'begin anew with ./trijet up --fresh' });
-  await press(page, 'A log is cut on rejoin');
+  await press(page, 'A log is truncated on rejoin');
   await page.getByRole('radio').first().check();
-  await page.getByRole('button', { name: 'Step 1 of 4: Send 500 a second' }).click();
+  await page.getByRole('button', { name: 'Step 1 of 4: Send 500 per second' }).click();
   await page.getByRole('alert').getByText('the ledger is full').waitFor();
   lab.answers.clear();
-  await page.getByRole('button', { name: 'Step 1 of 4: Send 500 a second' }).click();
+  await page.getByRole('button', { name: 'Step 1 of 4: Send 500 per second' }).click();
   lab.change((state) => (state.ledger.running = true));
   await page.getByRole('button', { name: 'Step 2 of 4: Isolate n0, which leads broker-a' }).waitFor();
   await page.context().close();
@@ -211,9 +211,9 @@ test('a mission that cannot begin says why, and puts the cluster right', async (
   });
   await page.getByText('mode async has no elections').waitFor({ state: 'attached' });
   lab.goDown();
-  await page.getByText(/no answer from the lab since/).waitFor();
+  await page.getByText(/no response from the lab since/).waitFor();
   await start.focus();
-  await page.getByRole('tooltip').getByText('the lab does not answer').waitFor({ state: 'visible' });
+  await page.getByRole('tooltip').getByText('the lab does not respond').waitFor({ state: 'visible' });
   await page.context().close();
 });
 
@@ -249,7 +249,7 @@ test('the modes are compared as asked, and every cell of the table is of the lab
   goesOn({ state: 'done', percent: 100, endedMillis: Date.now(), result: { command: 'bench --compare', modes: [async, raft] } });
   const table = page.getByRole('table', { name: /^Measured / });
   await table.getByRole('row', { name: 'lost 41 0', exact: true }).waitFor();
-  await table.getByRole('row', { name: 'switch time not within 10.0 s 377 ms' }).waitFor();
+  await table.getByRole('row', { name: 'failover time not within 10.0 s 377 ms' }).waitFor();
   await table.getByRole('row', { name: 'split brain tried two writers one writer' }).waitFor();
   expect(await page.getByRole('link', { name: 'The report of the last comparison' }).getAttribute('href')).toBe('/v1/bench/report');
   await page.getByRole('status').getByText('The comparison is finished.').waitFor();

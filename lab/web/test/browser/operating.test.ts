@@ -93,7 +93,7 @@ test('without traffic the throughput has an axis that counts, and an uncounted l
 
 test('at 1280 x 720 the overview shows all that matters without scrolling', async () => {
   const page = await shown(await open(browser, lab.url));
-  for (const part of ['Verdict', 'Groups and nodes', 'Throughput, messages a second', 'Last failover', 'Traffic']) {
+  for (const part of ['Verdict', 'Broker names and nodes', 'Throughput, messages per second', 'Last failover', 'Traffic']) {
     const box = await page.getByRole('region', { name: part }).boundingBox();
     expect(box!.y + box!.height, part).toBeLessThanOrEqual(720);
   }
@@ -121,7 +121,7 @@ test('the leader is killed by the keyboard alone, and the card tells what it cos
   await card.getByRole('row', { name: 'other 20 ms' }).waitFor();
   await card.getByRole('row', { name: 'then first acknowledgement awaited' }).waitFor();
   await page.getByRole('status').getByText('n1 was elected leader of broker-a in term 4.').waitFor();
-  await card.getByText('Other changes of leader: 1').click();
+  await card.getByText('Other leader changes: 1').click();
   await card.getByRole('row', { name: 'n0 → n1, term 2 642 ms' }).waitFor();
   expect(found).toEqual([]);
   await page.context().close();
@@ -163,7 +163,7 @@ test('the last switch is told once, also where a node got its group back since',
   lab.answers.set('GET /v1/leader', { status: 200, body: { history: [back, lab.state.lastFailover] } });
   const page = await shown(await open(browser, lab.url));
   const card = page.getByRole('region', { name: 'Last failover' });
-  await card.getByText('Other changes of leader: 1').click();
+  await card.getByText('Other leader changes: 1').click();
   await card.getByRole('row', { name: 'n0 → n2, term 4' }).waitFor();
   expect(await card.getByText('n2 → n0, term 3').count()).toBe(1);
   await page.context().close();
@@ -197,7 +197,7 @@ test('what a press changed is not covered by the reason that it brought, nor for
   await page.keyboard.press('Escape');
   await page.mouse.move(0, 0);
 
-  const answers = page.getByRole('log', { name: 'Answers' });
+  const answers = page.getByRole('log', { name: 'Results' });
   const height = (): Promise<number> => answers.evaluate((log) => log.clientHeight);
   expect(await height()).toBeGreaterThan(20);
   await expect.poll(height).toBe(0);
@@ -260,7 +260,7 @@ test('traffic and messages are sent as asked, and the answer is told', async () 
   await page.getByRole('status').filter({ hasText: 'No traffic.' }).waitFor();
   await page.getByRole('button', { name: 'Start traffic' }).click();
   await page.getByRole('button', { name: 'Send 1,000 messages' }).click();
-  await page.getByText('Sent last: 998 of 1,000 acknowledged in 812 ms').waitFor();
+  await page.getByText('Last send: 998 of 1,000 acknowledged in 812 ms').waitFor();
   expect(lab.asked.map(({ path, body }) => [path, body])).toEqual([
     ['/v1/traffic', { perSecond: 500, size: 1024 }],
     ['/v1/messages', { count: 1000, size: 1024 }],
@@ -361,7 +361,7 @@ test('what became of a send stays in its view, and covers no other', async () =>
   lab.answers.set('POST /v1/messages', { status: 200, body: { acknowledged: 266, storedNotSafe: 0, failed: 734, unknown: 0, elapsedMillis: 5_000 } });
   await page.getByRole('button', { name: /^Send 1,000/ }).click();
   await page.locator('.notice.bad:not(.past)').waitFor();
-  await page.getByText('Sent last: 266 of 1,000 acknowledged').waitFor();
+  await page.getByText('Last send: 266 of 1,000 acknowledged').waitFor();
   await page.getByRole('link', { name: 'Learn' }).click();
   await page.getByRole('main', { name: 'Learn' }).waitFor();
   expect(await page.locator('.notice:not(.past)').count()).toBe(0);
@@ -374,7 +374,7 @@ test('the timeline is read by arrow keys, and each event explains itself', async
   await list.focus();
   await page.keyboard.press('End');
   await page.getByRole('option', { selected: true }).getByText('n2 was killed with SIGKILL').waitFor();
-  await page.getByText('the process ends at once').waitFor();
+  await page.getByText('the process exits immediately').waitFor();
   await page.keyboard.press('ArrowUp');
   await page.getByRole('option', { selected: true }).getByText('A send to broker-a failed').waitFor();
   expect(await page.locator('.lane .outage').count()).toBe(1);

@@ -77,14 +77,14 @@ describe('on a real cluster', () => {
     await untilHealthy();
     await requireAccessible(page);
     await send(300);
-    await page.getByText(/Sent last: 300 of 300 acknowledged/).waitFor();
+    await page.getByText(/Last send: 300 of 300 acknowledged/).waitFor();
     await press('Start traffic');
   }, LIMIT);
 
   test('topics and messages are those of the nodes', async () => {
     await view('Topics');
     await page.getByRole('link', { name: 'level14', exact: true }).click();
-    await page.getByRole('link', { name: 'Look at its messages' }).click();
+    await page.getByRole('link', { name: 'View its messages' }).click();
     await page.locator('.message').nth(19).waitFor();
     await requireAccessible(page);
     await view('Overview');
@@ -108,7 +108,7 @@ describe('on a real cluster', () => {
     await press(`Pause ${node}`);
     await untilSwitched(led);
     await column(node).getByText(/^paused for /).waitFor();
-    await page.locator(`[data-seat="${group} ${node}"]`).getByText(/last heard \d+ s ago/).waitFor();
+    await page.locator(`[data-seat="${group} ${node}"]`).getByText(/last seen \d+ s ago/).waitFor();
     await press(`Resume ${node}`);
     await untilHealthy();
   }, LIMIT);
@@ -134,15 +134,15 @@ describe('on a real cluster', () => {
     await page.locator('section.verdict.down').getByText(/2 are needed to elect a leader/).waitFor();
     await shownLeader().first().waitFor({ state: 'detached' });
     await send(1);
-    await page.getByText(/Sent last: 0 of 1 acknowledged/).waitFor();
+    await page.getByText(/Last send: 0 of 1 acknowledged/).waitFor();
     await picture(page, 'real-no-majority');
     for (const node of ['n0', 'n1']) await press(`Start ${node}`);
     await untilHealthy();
     await send(100);
-    await page.getByText(/Sent last: 100 of 100 acknowledged/).waitFor();
+    await page.getByText(/Last send: 100 of 100 acknowledged/).waitFor();
   }, LIMIT);
 
-  test.skipIf(IS_SHORT).each(['An election', 'A log is cut on rejoin', 'Why two of three', 'The dark room', 'The slow node'])('the mission "%s" is run through', async (title) => {
+  test.skipIf(IS_SHORT).each(['An election', 'A log is truncated on rejoin', 'Why two of three', 'The dark room', 'The slow node'])('the mission "%s" is run through', async (title) => {
     await view('Learn');
     await page.getByRole('navigation', { name: 'Missions' }).getByRole('button', { name: title }).click();
     const mission = page.getByRole('region', { name: title });
@@ -182,7 +182,7 @@ describe('on a real cluster', () => {
 
   test.skipIf(IS_SHORT || GIVEN !== undefined)('when the lab ends, the page says since when it knows nothing', async () => {
     await own!.stop();
-    await page.getByText(/no answer from the lab since \d\d:\d\d:\d\d/).waitFor();
+    await page.getByText(/no response from the lab since \d\d:\d\d:\d\d/).waitFor();
     expect(await page.locator('.matrix .leader-mark').count()).toBe(0);
     const kill = page.getByRole('button', { name: 'Kill n0' });
     expect(await kill.getAttribute('aria-disabled')).toBe('true');

@@ -47,7 +47,7 @@ test('what happened?', { timeout: PATIENCE }, async () => {
   await page.getByRole('link', { name: '15 minutes' }).click();
   await row('Events', new RegExp(`${DEAD} does not answer`)).waitFor();
   await row('Events', /leads broker-b in term/).waitFor();
-  await page.getByRole('region', { name: 'Messages a second' }).getByText(/stored [1-9]/).waitFor();
+  await page.getByRole('region', { name: 'Messages per second' }).getByText(/stored [1-9]/).waitFor();
   await page.getByRole('region', { name: 'Lag, in messages' }).getByText(/groups [1-9]/).waitFor();
   await look('history');
 });
@@ -72,7 +72,7 @@ test('how do I get it going?', { timeout: PATIENCE }, async () => {
   await page.getByLabel('Move to').selectOption('offset');
   await page.getByLabel('Offset', { exact: true }).fill(String(Number(offset) + 1));
   await press('Preview');
-  await page.getByText('The group would skip 1 message, and get 0 messages again.').waitFor();
+  await page.getByText('The group would skip 1 message and receive 0 messages again.').waitFor();
   await look('reset');
   await press('Reset');
   await page.getByText('1 queue reset.').waitFor();
@@ -98,7 +98,7 @@ test('where is this message?', { timeout: PATIENCE }, async () => {
   await press('Find');
   await expect.poll(() => page.getByLabel('Body').textContent(), { timeout: PATIENCE }).toBe('{\n  "order": 17,\n  "customer": 9007199254740993\n}');
   await press('Trace');
-  await row('Deliveries', /^mail given up, a dead letter/).waitFor();
+  await row('Deliveries', /^mail dead-lettered/).waitFor();
   await page.getByText(`It is not known to be on ${DEAD}.`).waitFor();
   const saved = page.waitForEvent('download');
   await press('Download the body');

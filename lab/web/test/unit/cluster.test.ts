@@ -36,9 +36,9 @@ describe('the state of a cluster', () => {
       nodes[1]!.answers = false;
       groups[0]!.replicas[1]!.inSync = false;
     });
-    expect(clusterState(all).text).toContain('a: messages can be neither sent nor read');
+    expect(clusterState(all).text).toContain('a: messages cannot be sent or read');
     all.groups[0]!.leader = 'n0';
-    expect(clusterState(all).text).toContain('n1 does not answer');
+    expect(clusterState(all).text).toContain('n1 does not respond');
     all.members[1]!.answers = true;
     expect(clusterState(all).text).toContain('Not in sync: n1 in a');
   });

@@ -99,7 +99,7 @@ describe('the verdict', () => {
   test('is no verdict when it is old, and says since when', () => {
     const old = verdict(healthy(), { ...news, nowMillis: 57_000 });
     expect(old.level).toBe('stale');
-    expect(old.text).toMatch(/no answer from the lab since \d\d:\d\d:\d\d, 7 s ago/);
+    expect(old.text).toMatch(/no response from the lab since \d\d:\d\d:\d\d, 7 s ago/);
   });
 
   test('does not ask for nodes that are stopped on purpose', () => {
@@ -138,7 +138,7 @@ describe('offers', () => {
   });
 
   test('are all closed while nothing is known, with the reason', () => {
-    expect(of(healthy(), 0, true).every(({ reason }) => reason?.includes('does not answer'))).toBe(true);
+    expect(of(healthy(), 0, true).every(({ reason }) => reason?.includes('does not respond'))).toBe(true);
   });
 
   const drained = (state: LabState): void => void (state.nodes[2]!.state = 'drained');
@@ -152,7 +152,7 @@ describe('offers', () => {
   });
 
   test('to drain ask first where the others are just a majority, and are closed where they are none', () => {
-    expect(drain(healthy()).ask).toContain('The other 2 of 3 are just a majority: if one of them fails meanwhile, no message can be written.');
+    expect(drain(healthy()).ask).toContain('The other 2 of 3 are a bare majority: if one of them fails meanwhile, no message can be written.');
     expect(drain(changed((state) => state.nodes.push(...['n3', 'n4'].map((node) => ({ ...state.nodes[1]!, node }))))).ask).toBeUndefined();
     const away: ((state: LabState) => void)[] = [
       drained,
@@ -172,7 +172,7 @@ describe('offers', () => {
   test('of isolating depend on what the lab can do', () => {
     const state = healthy();
     const reason = (kinds: typeof KINDS | null) => nodeOffers(state.nodes[0]!, { state, isStale: false, kinds }).find(({ verb }) => verb === 'isolate')?.reason;
-    expect(reason(null)).toContain('has not said');
+    expect(reason(null)).toContain('has not reported');
     expect(reason([])).toContain("cannot inject 'isolate'");
     expect(reason([{ ...KINDS[3]!, available: false, why: 'no relay' }])).toBe('no relay');
   });
@@ -184,10 +184,10 @@ describe('offers', () => {
       return growOffer({ state, isStale: false, kinds: KINDS });
     };
     expect(offer(() => {})).toMatchObject({ method: 'POST', path: '/v1/nodes', body: { count: 2 }, reason: null });
-    expect(offer((state) => (state.mode = 'sync')).reason).toBe('a cluster of mode sync keeps the nodes that it was formed with');
+    expect(offer((state) => (state.mode = 'sync')).reason).toBe('a cluster of mode sync cannot change its nodes');
     expect(offer((state) => (state.nodes[1]!.state = 'stopped')).reason).toBe('n1 is stopped: start it first');
     const most = (nodes: number) => offer((state) => (state.nodes = Array.from({ length: nodes }, () => state.nodes[0]!))).reason;
-    expect([most(7), most(8)]).toEqual([null, 'a cluster has 9 nodes at most, and this one has 8']);
+    expect([most(7), most(8)]).toEqual([null, 'a cluster has at most 9 nodes, and this one has 8']);
   });
 
   test('of the lead are a transfer in raft, a promotion by hand elsewhere', () => {
@@ -221,7 +221,7 @@ describe('a switch', () => {
 
   test.each([
     [17, '17 ms', ''],
-    [8_020, '8.02 s', "Until then the lab's own producer sent to the other broker names: a client takes time to leave a node, without a load balancer up to its next route poll (30 s)."],
+    [8_020, '8.02 s', "Until then the lab's own producer sent to the other broker names: without a load balancer, a client may not switch nodes until its next route poll (30 s)."],
     [90_000, '1 min 30 s', "Until then the lab's own producer did not send, or not to g."],
   ])('of which the first acknowledgement came after %d ms says why that is long', (firstAcknowledgementMillis, value, why) => {
     expect(firstAcknowledgement({ ...failover, firstAcknowledgementMillis }, healthy())).toEqual({ value, why });
@@ -229,7 +229,7 @@ describe('a switch', () => {
 
   test('of the only group does not speak of others', () => {
     const { ledger, groups } = healthy();
-    expect(firstAcknowledgement({ ...failover, firstAcknowledgementMillis: 8_020 }, { ledger, groups: groups.slice(1, 2) }).why).toContain('producer still turned to a:');
+    expect(firstAcknowledgement({ ...failover, firstAcknowledgementMillis: 8_020 }, { ledger, groups: groups.slice(1, 2) }).why).toContain('producer still sent to a:');
   });
 
   test('without an acknowledgement yet says whether one is to be expected', () => {

@@ -74,7 +74,7 @@ describe('a mission says why it cannot begin', () => {
   test('without a guess, without news, without raft, or with a node away', () => {
     expect(why(() => {})).toBeNull();
     expect(why(() => {}, null)).toBe('choose an answer first');
-    expect(missionReason(ELECTION, null, 1, null, [])).toBe('the lab does not answer');
+    expect(missionReason(ELECTION, null, 1, null, [])).toBe('the lab does not respond');
     expect(why((state) => (state.mode = 'sync'))).toMatch(/^mode sync has no elections/);
     expect(why((state) => (state.nodes[1]!.state = 'stopped'))).toBe('n1 is stopped: repair the cluster first');
     expect(why((state) => (state.faults = [fault({})]))).toMatch(/^a fault is active/);
@@ -84,7 +84,7 @@ describe('a mission says why it cannot begin', () => {
     const state = healthy();
     state.nodes.push({ ...state.nodes[2]!, node: 'n3' }, { ...state.nodes[2]!, node: 'n4' });
     const situation = { state, isStale: false, kinds: KINDS };
-    expect(missionReason(TWO_OF_THREE, null, 1, situation, [])).toBe('this is about a cluster of 3 nodes, and this one has 5');
+    expect(missionReason(TWO_OF_THREE, null, 1, situation, [])).toBe('this mission needs a cluster of 3 nodes, and this one has 5');
     expect(missionReason(ELECTION, null, 1, situation, [])).toBeNull();
   });
 
@@ -94,8 +94,8 @@ describe('a mission says why it cannot begin', () => {
 
   test('while another brings clusters of its own', () => {
     const running = [operation('bug-3', { state: 'running' })];
-    expect(why(() => {}, 1, null, running)).toBe('bug-3 runs: wait for it or cancel it');
-    expect(errandReason({ state: healthy(), isStale: false, kinds: KINDS }, running)).toBe('bug-3 runs: wait for it or cancel it');
+    expect(why(() => {}, 1, null, running)).toBe('bug-3 is running: wait for it or cancel it');
+    expect(errandReason({ state: healthy(), isStale: false, kinds: KINDS }, running)).toBe('bug-3 is running: wait for it or cancel it');
     expect(errandReason({ state: healthy(), isStale: false, kinds: KINDS }, [operation('bug-3', {})])).toBeNull();
   });
 
@@ -159,7 +159,7 @@ describe('the log cut', () => {
       Object.assign(state.groups[0]!, { leader: 'n1', term: 4 });
       Object.assign(state.groups[0]!.replicas[0]!, { role: 'follower', end: 10_240, safeEnd: 8_192 });
     });
-    expect(facts(LOG_CUT, it)).toEqual(['end of the log of n0: 10,240', 'safe end that it knows: 8,192', 'written, and not acknowledged: 2.0 KiB', 'leader now: n1 in term 4']);
+    expect(facts(LOG_CUT, it)).toEqual(['end of the log of n0: 10,240', 'its safe end: 8,192', 'written, and not acknowledged: 2.0 KiB', 'leader now: n1 in term 4']);
     expect(advanced(LOG_CUT, it).done.length).toBe(2);
   });
 
@@ -167,7 +167,7 @@ describe('the log cut', () => {
     const cut = happening('cut', 'n0 cut 2,048 bytes off its log of broker-a.');
     const seen = (happenings: Happening[]) => LOG_CUT.steps[2]!.seen(scene(at(2), { happenings })).sentence;
     expect(seen([cut])).toBe(cut.text);
-    expect(seen([{ ...cut, node: 'n2' }])).toMatch(/^Nothing was cut/);
+    expect(seen([{ ...cut, node: 'n2' }])).toMatch(/^Nothing was truncated/);
     const fresh = scene(at(2), { happenings: [] });
     expect(LOG_CUT.steps[2]!.isDone(fresh)).toBe(false);
     expect(LOG_CUT.steps[2]!.isDone(scene(at(2), { happenings: [cut] }))).toBe(true);
@@ -185,7 +185,7 @@ describe('the growth', () => {
     const run = at(1, { picked: { failedBeforeGrowth: 4 } });
     const ended = { operation: operation('add-nodes', { result: { added: ['n3', 'n4'], voters: ['n0', 'n1', 'n2', 'n3', 'n4'], mayFail: 2 } }) };
     const grown = scene(run, ended, (state) => (state.ledger.failed = 4));
-    expect(facts(GROWTH, grown)).toEqual(['new: n3, n4', 'nodes that vote: 5', 'any of them that may fail: 2', 'not acknowledged meanwhile: 0']);
+    expect(facts(GROWTH, grown)).toEqual(['new: n3, n4', 'voters: 5', 'failures tolerated: 2', 'not acknowledged meanwhile: 0']);
     expect(advanced(GROWTH, grown).done[1]!.sentence).toBe('While n3 and n4 were added, no send failed.');
     expect(GROWTH.steps[1]!.seen(scene(run, ended, (state) => (state.ledger.failed = 6))).sentence).toBe('While n3 and n4 were added, 2 sends failed.');
     const behind = scene(run, ended, (state) => (state.groups[0]!.replicas[2]!.inSync = false));
@@ -236,7 +236,7 @@ describe('two of three', () => {
     expect(TWO_OF_THREE.steps[2]!.isDone(scene(run, {}, stopped))).toBe(false);
     const down = scene(run, {}, (state) => (stopped(state), (state.verdict = { level: 'down', text: 'Down: nobody leads broker-a.' })));
     expect(TWO_OF_THREE.steps[2]!.isDone(down)).toBe(true);
-    expect(facts(TWO_OF_THREE, down)).toContain('verdict of the lab: Down: nobody leads broker-a.');
+    expect(facts(TWO_OF_THREE, down)).toContain('cluster status: Down: nobody leads broker-a.');
   });
 });
 

@@ -40,13 +40,13 @@ describe('a change of a setting', () => {
   test('is confirmed first only if it may delete messages', () => {
     expect(questionBefore(CHANGE)).toBeNull();
     expect(questionBefore({ ...CHANGE, key: 'retention', value: '1h' })).toMatch(/^Set retention to 1h for the cluster\?/);
-    expect(questionBefore({ ...CHANGE, key: 'retention-size', scope: 'node', value: null })).toMatch(/^Take back retention-size for node n1\?/);
+    expect(questionBefore({ ...CHANGE, key: 'retention-size', scope: 'node', value: null })).toMatch(/^Unset retention-size for node n1\?/);
   });
 
   test("says when the node's own value hides it", () => {
-    expect(outcomeOf(CHANGE, ALL)).toBe('Set for the cluster. Node n1 keeps its own value until that is taken back.');
+    expect(outcomeOf(CHANGE, ALL)).toBe('Set for the cluster. Node n1 keeps its own value until that is unset.');
     expect(outcomeOf({ ...CHANGE, scope: 'node' }, ALL)).toBe('Set for node n1.');
-    expect(outcomeOf({ ...CHANGE, key: 'max-topics', value: null }, ALL)).toBe('Taken back for the cluster.');
+    expect(outcomeOf({ ...CHANGE, key: 'max-topics', value: null }, ALL)).toBe('Unset for the cluster.');
   });
 
   test('is called not made only if the node refused it', () => {
@@ -54,6 +54,6 @@ describe('a change of a setting', () => {
     expect(failure(400)).toEqual(['Not changed: why']);
     expect(failure(403)).toEqual(['why', 'what to do']);
     expect(failure(504)).toEqual(['why']);
-    expect(failure(0)[0]).toContain('may be changed, or not');
+    expect(failure(0)[0]).toContain('may or may not have changed');
   });
 });

@@ -18,16 +18,16 @@ export function Access() {
             <Listed
               title="Throttled in the last minute"
               rows={body.throttled}
-              none="Nobody was above a quota."
-              hint={body.missing.length > 0 && `Whom ${body.missing.join(', ')} throttles is not known.`}
-              columns={{ who: ({ who }) => who, quota: ({ quota, limit }) => `${quota} = ${limit}`, 'consumer groups that wait': ({ consumers }) => consumers.join(', ') }}
+              none="No quota was exceeded."
+              hint={body.missing.length > 0 && `Throttling on ${body.missing.join(', ')} is unknown.`}
+              columns={{ entity: ({ who }) => who, quota: ({ quota, limit }) => `${quota} = ${limit}`, 'throttled consumer groups': ({ consumers }) => consumers.join(', ') }}
             />
             <Listed
               title="Quotas"
               rows={body.quotas}
-              none="There are none: trijet quota set."
-              hint="Rates count for each broker name, connections for each node."
-              columns={{ who: ({ who }) => who, limits: ({ limits }) => Object.entries(limits).map((limit) => limit.join(' = ')).join(', ') }}
+              none="No quotas are set. See trijet quota set."
+              hint="Rates apply per broker name, connections per node."
+              columns={{ entity: ({ who }) => who, limits: ({ limits }) => Object.entries(limits).map((limit) => limit.join(' = ')).join(', ') }}
             />
           </>
         )}
@@ -38,15 +38,15 @@ export function Access() {
             <Listed
               title="Users"
               rows={body.users}
-              none="There are none: trijet user create."
+              none="No users exist. See trijet user create."
               hint={`Authentication is ${body.mode} on this node.`}
               columns={{ user: ({ user }) => user, state: ({ enabled, superUser }) => (!enabled ? 'disabled' : superUser ? 'super user' : 'enabled'), roles: ({ roles }) => roles.join(', ') }}
             />
             <Listed
               title="Policies"
               rows={body.policies}
-              none="There are none: trijet acl --help."
-              columns={{ of: ({ subject }) => subject, resource: ({ resource }) => resource, decision: ({ decision, actions }) => `${decision}: ${actions.join(', ')}`, from: ({ sources }) => sources.join(', ') || 'everywhere' }}
+              none="No policies exist. See trijet acl --help."
+              columns={{ subject: ({ subject }) => subject, resource: ({ resource }) => resource, decision: ({ decision, actions }) => `${decision}: ${actions.join(', ')}`, from: ({ sources }) => sources.join(', ') || 'anywhere' }}
             />
           </>
         )}

@@ -50,14 +50,14 @@ function Stuck({ groups }: { groups: Members['stuck'] }) {
   return (
     <section class="panel" aria-label="Stuck consumer groups">
       <h2>Stuck consumer groups</h2>
-      <p class="hint">Each group's page says why. Pause or delete a group that is meant to stand still.</p>
+      <p class="hint">Each group's page shows the cause. Pause or delete a group that is stopped on purpose.</p>
       <Table
         caption="Stuck consumer groups"
         rows={groups}
         keyOf={({ consumer }) => consumer}
         columns={[
           { title: 'consumer group', show: ({ consumer }) => <a href={linkTo('consumers', { name: consumer })}>{consumer}</a> },
-          { title: 'has not moved for', isNumber: true, show: ({ standsMillis }) => age(standsMillis) },
+          { title: 'no progress for', isNumber: true, show: ({ standsMillis }) => age(standsMillis) },
         ]}
       />
     </section>
@@ -94,7 +94,7 @@ function nodeColumns({ groups }: Members): Column<Member>[] {
     { title: 'node', show: ({ node }) => node },
     { title: 'state', show: (member) => <State member={member} /> },
     { title: 'leads', show: ({ node }) => groups.filter(({ leader }) => leader === node).map(({ group }) => group).join(', ') || '–' },
-    { title: 'runs for', show: ({ startedAtMillis }) => (startedAtMillis === null ? 'not known' : age(Date.now() - startedAtMillis)) },
+    { title: 'uptime', show: ({ startedAtMillis }) => (startedAtMillis === null ? 'not known' : age(Date.now() - startedAtMillis)) },
     { title: 'disk used', isNumber: true, show: ({ diskUsed }) => known(diskUsed, (share) => `${Math.round(share * 100)} %`) },
     { title: 'messages in', isNumber: true, show: ({ messagesInPerSecond }) => known(messagesInPerSecond, (rate) => `${count(rate)}/s`) },
     { title: 'messages out', isNumber: true, show: ({ messagesOutPerSecond }) => known(messagesOutPerSecond, (rate) => `${count(rate)}/s`) },
@@ -106,6 +106,6 @@ function known(value: number | null, words: (value: number) => string) {
 }
 
 function State({ member }: { member: Member }) {
-  if (member.answers) return <span class="fine">answers</span>;
-  return <strong class="alarm">does not answer{member.silentMillis > 0 && `, silent for ${age(member.silentMillis)}`}</strong>;
+  if (member.answers) return <span class="fine">responds</span>;
+  return <strong class="alarm">does not respond{member.silentMillis > 0 && `, silent for ${age(member.silentMillis)}`}</strong>;
 }

@@ -38,13 +38,13 @@ export function Console() {
   return (
     <>
       <a class="skip" href="#main" onClick={(event) => (event.preventDefault(), main.current?.focus())}>
-        Skip to the view
+        Skip to content
       </a>
       <header>
         <h1>Trijet</h1>
         {members.body !== null && (
           <span class="mode">
-            {members.body.cluster} · as {members.body.node} sees it
+            {members.body.cluster} · as seen by {members.body.node}
           </span>
         )}
         <nav aria-label="Views">

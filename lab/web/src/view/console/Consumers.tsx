@@ -31,12 +31,12 @@ function List({ query }: { query: URLSearchParams }) {
   return (
     <>
       <div class="panel row">
-        <Search label="Part of the name" value={search} onChange={(text) => goTo('consumers', { ...wanted, search: text })} />
+        <Search label="Filter by name" value={search} onChange={(text) => goTo('consumers', { ...wanted, search: text })} />
       </div>
       <Answered known={known}>
         {({ count: number, consumers }) =>
           number === 0 ? (
-            <p class="panel empty">{search === '' ? 'There is no consumer group yet: the first consumer creates its own.' : 'No group has this in its name.'}</p>
+            <p class="panel empty">{search === '' ? 'No consumer group exists yet. A group is created by its first consumer.' : 'No group matches.'}</p>
           ) : (
             <section class="panel" aria-label="Consumer groups">
               <h2>{plural(number, 'consumer group')}</h2>
@@ -47,11 +47,11 @@ function List({ query }: { query: URLSearchParams }) {
                 order={{ by: sort, change: (by) => goTo('consumers', { ...wanted, sort: by }) }}
                 columns={[
                   { title: 'consumer group', sort: 'consumer', show: ({ consumer }) => <a href={linkTo('consumers', { name: consumer })}>{consumer}</a> },
-                  { title: 'messages to read', isNumber: true, sort: 'lag', show: ({ lag, broadcasts }) => (broadcasts ? 'broadcasts, not known' : lag === null ? 'not known' : count(lag)) },
-                  { title: 'oldest waits for', isNumber: true, show: ({ waitingSinceMillis }) => waited(waitingSinceMillis) },
+                  { title: 'lag', isNumber: true, sort: 'lag', show: ({ lag, broadcasts }) => (broadcasts ? 'broadcasts, not known' : lag === null ? 'not known' : count(lag)) },
+                  { title: 'oldest message age', isNumber: true, show: ({ waitingSinceMillis }) => waited(waitingSinceMillis) },
                   { title: 'clients', isNumber: true, show: ({ clients }) => (clients === 0 ? <span class="alarm">none</span> : count(clients)) },
                   { title: 'dead letters', isNumber: true, sort: 'deadLetters', show: (group) => <DeadLetters {...group} /> },
-                  { title: 'why', show: ({ causes }) => <Causes causes={causes} /> },
+                  { title: 'cause', show: ({ causes }) => <Causes causes={causes} /> },
                 ]}
               />
               <Pages from={from} shown={consumers.length} size={PAGE} count={number} go={(first) => visit('consumers', { ...wanted, from: String(first) })} />

@@ -35,7 +35,7 @@ function Groups({ query }: { query: URLSearchParams }) {
       {({ count: number, topics }) => {
         const groups = topics.map(({ topic, messages }) => ({ consumer: topic.slice(PREFIX.length), messages }));
         return number === 0 ? (
-          <p class="panel empty">There are no dead letters: no consumer group has given up a message.</p>
+          <p class="panel empty">No consumer group has dead letters.</p>
         ) : (
           <section class="panel" aria-label="Consumer groups with dead letters">
             <h2>Consumer groups with dead letters</h2>
@@ -69,12 +69,11 @@ function Letters({ consumer, after }: { consumer: string; after: string | null }
         <h2>
           Dead letters of {consumer}{' '}
           <button type="button" onClick={known.again}>
-            Look again
+            Refresh
           </button>
         </h2>
         <p>
-          These messages failed as often as the group retries. Correct the consumer first. <b>Send again</b> then stores a copy in the group's retry topic: only {consumer} gets it,
-          as a message of the topic it came from, with all its tries anew. The dead letter stays until retention deletes it.
+          These messages have used up the group's retries. Fix the consumer first. <b>Redrive</b> then stores a copy in the group's retry topic: only {consumer} receives it, under its original topic, with its retry count reset. The dead letter stays until retention deletes it.
         </p>
         <SendAllAgain key={consumer} consumer={consumer} again={known.again} />
       </section>
@@ -108,7 +107,7 @@ function SendAgain({ consumer, letter, again }: { consumer: string; letter: Mess
   const told = letter.sentAgainAtMillis ?? [];
   // The node may not list a copy yet that was just stored.
   const times = Math.max(told.length, own.count);
-  const label = times === 0 ? 'Send again' : 'Send once more';
+  const label = times === 0 ? 'Redrive' : 'Redrive again';
   const lastAtMillis = Math.max(own.atMillis, ...told);
   const send = async (): Promise<void> => {
     setBusy(true);
@@ -127,7 +126,7 @@ function SendAgain({ consumer, letter, again }: { consumer: string; letter: Mess
     <div class="again">
       <PlainButton label={label} name={`${label}: ${letter.keys ?? letter.id}`} reason={null} isBusy={isBusy} onPress={() => void send()} />
       <span role="status">
-        {times > 0 && `Sent again ${times > 1 ? `${count(times)} times, last ` : ''}at ${dayAndTime(lastAtMillis)}.`}
+        {times > 0 && `Redriven ${times > 1 ? `${count(times)} times, last ` : ''}at ${dayAndTime(lastAtMillis)}.`}
         {failure !== '' && <strong class="alarm"> {failure}</strong>}
       </span>
     </div>

@@ -36,7 +36,7 @@ export function Group({ name }: { name: string }) {
             {!group.broadcasts && (
               <section class="panel" aria-label="Queues">
                 <h2>Queues</h2>
-                {(group.queues ?? []).length === 0 ? <p class="hint">{group.queues === null ? 'A broker name does not answer.' : 'It has not consumed anything yet.'}</p> : <Queues queues={group.queues!} />}
+                {(group.queues ?? []).length === 0 ? <p class="hint">{group.queues === null ? 'A broker name does not respond.' : 'It has not consumed anything yet.'}</p> : <Queues queues={group.queues!} />}
               </section>
             )}
           </>
@@ -54,9 +54,9 @@ function Summary({ group }: { group: ConsumerDetail }) {
         {consumer} {group.deadLetters > 0 && <a href={linkTo('dead-letters', { consumer })}>{plural(group.deadLetters, 'dead letter')}</a>}
       </h2>
       <p>
-        {group.broadcasts ? 'It broadcasts: only its clients know how much they have to read' : lag === null ? 'How much it has to read is not known' : `${plural(lag, 'message')} to read`}
+        {group.broadcasts ? 'This is a broadcast group: only its clients know their lag' : lag === null ? 'Its lag is unknown' : `${plural(lag, 'message')} to read`}
         {waitingSinceMillis !== null && `, the oldest for ${waited(waitingSinceMillis)}`}.
-        {deliveredPerSecond !== null && sentPerSecond !== null && ` In the last minute it got ${rate(deliveredPerSecond)}, and ${rate(sentPerSecond)} were sent.`}
+        {deliveredPerSecond !== null && sentPerSecond !== null && ` In the last minute it consumed ${rate(deliveredPerSecond)}, and producers sent ${rate(sentPerSecond)}.`}
       </p>
       {group.causes.map(({ text }) => (
         <p key={text} class="cause">
@@ -87,7 +87,7 @@ function Clients({ clients }: { clients: ConnectedClient[] }) {
 
 /** Columns for groups that pop. */
 const POPPED = (['inFlight', 'retried'] as const).map((field) => ({
-  title: field === 'inFlight' ? 'of them in flight' : 'of these retried',
+  title: field === 'inFlight' ? 'in flight' : 'of which retried',
   isNumber: true,
   value: (queue: ConsumedQueue) => queue[field],
   show: (queue: ConsumedQueue) => count(queue[field]),
@@ -101,12 +101,12 @@ function Queues({ queues }: { queues: ConsumedQueue[] }) {
       keyOf={queueName}
       columns={[
         { title: 'queue', value: queueName, show: queueName },
-        { title: 'next to read', isNumber: true, value: ({ next }) => next, show: ({ next }) => count(next) },
+        { title: 'next offset', isNumber: true, value: ({ next }) => next, show: ({ next }) => count(next) },
         { title: 'end', isNumber: true, value: ({ end }) => end, show: ({ end }) => count(end) },
-        { title: 'messages to read', isNumber: true, value: ({ lag }) => lag, show: ({ lag }) => count(lag) },
+        { title: 'lag', isNumber: true, value: ({ lag }) => lag, show: ({ lag }) => count(lag) },
         ...(queues.some(({ inFlight }) => inFlight > 0) ? POPPED : []),
-        { title: 'oldest waits for', isNumber: true, value: ({ waitingSinceMillis }) => Date.now() - (waitingSinceMillis ?? Date.now()), show: ({ waitingSinceMillis }) => waited(waitingSinceMillis) },
-        { title: 'owner', value: ({ owner }) => owner ?? '', show: ({ owner, locked }) => (owner === null ? '–' : `${owner}${locked ? ', in order' : ''}`) },
+        { title: 'oldest message age', isNumber: true, value: ({ waitingSinceMillis }) => Date.now() - (waitingSinceMillis ?? Date.now()), show: ({ waitingSinceMillis }) => waited(waitingSinceMillis) },
+        { title: 'owner', value: ({ owner }) => owner ?? '', show: ({ owner, locked }) => (owner === null ? '–' : `${owner}${locked ? ', locked' : ''}`) },
       ]}
     />
   );

@@ -30,7 +30,7 @@ function Pause({ group: { consumer, paused }, again }: Omit<Props, 'maySetQuota'
   return (
     <div class="row">
       <PlainButton label={paused ? 'Resume' : 'Pause'} reason={null} isBusy={changes.isBusy} onPress={() => void changes.post('pause', { consumer, paused: !paused }).then(again)} />
-      <Outcome problem={changes.problem} done={paused ? 'It gets no messages.' : ''} />
+      <Outcome problem={changes.problem} done={paused ? 'It receives no messages.' : ''} />
     </div>
   );
 }
@@ -49,7 +49,7 @@ function Quota({ group: { consumer, quotas }, again }: Omit<Props, 'maySetQuota'
     <form class="row" aria-label="Quota" onSubmit={(event) => (event.preventDefault(), void set())}>
       <label class="field">
         Quota for each broker name
-        <input value={typed} placeholder="none; such as 100/s" spellcheck={false} autocomplete="off" onInput={(event) => setTyped(event.currentTarget.value)} />
+        <input value={typed} placeholder="none; e.g. 100/s" spellcheck={false} autocomplete="off" onInput={(event) => setTyped(event.currentTarget.value)} />
       </label>
       <PlainButton label="Set quota" reason={null} isBusy={changes.isBusy} onPress={() => void set()} />
       <Outcome problem={changes.problem} done={done} />

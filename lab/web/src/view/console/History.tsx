@@ -34,7 +34,7 @@ export function History() {
   return (
     <div class="console">
       <div class="panel row">
-        <nav aria-label="Of the last">
+        <nav aria-label="Time range">
           {SPANS.map(({ minutes, title }) => (
             <a key={minutes} href={linkTo('history', { minutes: String(minutes) })} aria-current={minutes === span.minutes ? 'true' : undefined}>
               {title}
@@ -69,7 +69,7 @@ function Charts({ page }: { page: HistoryPage }) {
   const shared = { window, markers: drawn.markers, height: 140 };
   return (
     <div class="charts three">
-      <Chart {...shared} title="Messages a second" lines={RATES} data={drawn.rates} say={count} />
+      <Chart {...shared} title="Messages per second" lines={RATES} data={drawn.rates} say={count} />
       <Chart {...shared} title="Commit latency" lines={LATENCY} data={drawn.latency} say={duration} scale="log" />
       <Chart {...shared} title="Lag, in messages" lines={LAG} data={drawn.lag} say={count} />
     </div>
@@ -85,11 +85,11 @@ function Events({ page: { events, moreEvents, node } }: { page: HistoryPage }) {
     <section class="panel" aria-label="Events">
       <h2>Events</h2>
       <p class="hint">
-        In the charts, a flag is a change of leader and a cross a node that went or came. A gap is a time without a leader, or in which {node} did not run: the other nodes have it.
+        In the charts, a flag marks a leader change, and a cross marks a node going down or coming back. A gap is a period without a leader, or one in which {node} was not running; the other nodes have that data.
         {moreEvents && ` These are the newest ${count(events.length)} events.`}
       </p>
       {events.length === 0 ? (
-        <p class="empty">Nothing happened in this time.</p>
+        <p class="empty">No events in this period.</p>
       ) : (
         <LongTable
           caption="Events"
@@ -99,7 +99,7 @@ function Events({ page: { events, moreEvents, node } }: { page: HistoryPage }) {
             { title: 'time', value: ({ atMillis }) => atMillis, show: ({ atMillis }) => <time>{dayAndTime(atMillis)}</time> },
             { title: 'kind', value: ({ kind }) => kind, show: ({ kind }) => kind },
             { title: 'event', value: ({ text }) => text, show: ({ text }) => text },
-            { title: 'done by', value: ({ who }) => who, show: ({ who }) => who || '–' },
+            { title: 'caller', value: ({ who }) => who, show: ({ who }) => who || '–' },
             { title: 'seen by', value: ({ seenBy }) => seenBy.join(), show: ({ seenBy }) => seenBy.join(', ') },
           ]}
         />

@@ -60,7 +60,7 @@ function Traced({ id }: { id: string }) {
 
 function fate({ known, delivered, before, failed, deadLetter }: Delivery): string {
   if (!known) return 'not known';
-  if (!delivered) return `not yet, ${count(before)} before it`;
-  if (deadLetter) return 'given up, a dead letter';
+  if (!delivered) return `not delivered yet, ${count(before)} ahead of it`;
+  if (deadLetter) return 'dead-lettered';
   return failed === 0 ? 'delivered' : `delivered, failed ${count(failed)} times`;
 }

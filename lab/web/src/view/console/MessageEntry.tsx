@@ -26,7 +26,7 @@ export function MessageEntry({ message, isOpen, consumer, children }: { message:
           <Fact name="stored" value={`${message.topic}, ${message.group}, queue ${message.queue}, offset ${count(message.offset)}`} />
           <Fact name="id" value={message.id} />
           <Fact name="sent" value={`${dayAndTime(message.bornAtMillis)} from ${message.bornHost}`} />
-          {message.tries > 0 && <Fact name="tries before" value={count(message.tries)} />}
+          {message.tries > 0 && <Fact name="previous attempts" value={count(message.tries)} />}
           {Object.entries(message.properties).map(([name, value]) => (
             <Fact key={name} name={name} value={value} />
           ))}
@@ -49,6 +49,6 @@ function Fact({ name, value }: { name: string; value: string }) {
 
 function bodyFacts(body: Message['body']): string {
   const part = body.isWhole ? '' : 'Only the beginning is shown. ';
-  const how = body.encoding === 'utf-8' ? '' : body.encoding === 'hex' ? 'No text: shown as hexadecimal digits. ' : `Compressed with ${body.encoding}: shown as hexadecimal digits. `;
+  const how = body.encoding === 'utf-8' ? '' : body.encoding === 'hex' ? 'Binary: shown as hexadecimal digits. ' : `Compressed with ${body.encoding}: shown as hexadecimal digits. `;
   return `${part}${how}${bytes(body.storedBytes)} stored.`;
 }

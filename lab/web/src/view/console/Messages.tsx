@@ -12,7 +12,7 @@ type By = 'newest' | 'id' | 'key' | 'since';
 
 const WAYS: { by: By; title: string; label: string }[] = [
   { by: 'newest', title: 'the newest', label: '' },
-  { by: 'since', title: 'from a time on', label: 'Time' },
+  { by: 'since', title: 'since a time', label: 'Time' },
   { by: 'key', title: 'by key', label: 'Key' },
   { by: 'id', title: 'by id', label: 'Message id' },
 ];
@@ -29,7 +29,7 @@ export function Messages() {
         {() => (
           <>
             <Form key={query.toString()} topic={topic} by={by} value={query.get(by) ?? ''} />
-            {isAsked ? <Found query={query} by={by} /> : <p class="panel empty">Name a topic to see its messages. An id that tells a message's place (32 digits, from the producer's log) needs none.</p>}
+            {isAsked ? <Found query={query} by={by} /> : <p class="panel empty">Enter a topic to see its messages. An offset message id (32 digits, from the producer's log) needs no topic.</p>}
           </>
         )}
       </ForTrusted>

@@ -27,7 +27,7 @@ export function Mirrors() {
         columns={[
           { title: 'mirror', show: ({ consumer }) => <a href={linkTo('consumers', { name: consumer })}>{consumer.slice(PREFIX.length)}</a> },
           { title: 'messages to copy', isNumber: true, show: ({ lag }) => (lag === null || problem !== null ? 'not known' : count(lag)) },
-          { title: 'oldest waits for', isNumber: true, show: ({ waitingSinceMillis }) => <Waiting sinceMillis={waitingSinceMillis} /> },
+          { title: 'oldest message age', isNumber: true, show: ({ waitingSinceMillis }) => <Waiting sinceMillis={waitingSinceMillis} /> },
         ]}
       />
     </section>

@@ -138,13 +138,13 @@ export function Answered<T>({ known, children }: { known: Known<T>; children: (b
       {problem !== null && (
         <p class="panel trouble" role="alert">
           <Mark level="degraded" /> {sentence(problem.detail)} <span class="hint">{sentence(problem.hint)}</span>{' '}
-          {body !== null && <span>What follows is older.</span>}{' '}
+          {body !== null && <span>The data below is stale.</span>}{' '}
           <button type="button" onClick={again}>
             Try again
           </button>
         </p>
       )}
-      {body === null && problem === null && <p class="panel empty">Asking the node …</p>}
+      {body === null && problem === null && <p class="panel empty">Loading from the node …</p>}
       {body !== null && children(body)}
     </>
   );

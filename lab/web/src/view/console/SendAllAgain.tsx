@@ -36,13 +36,13 @@ export function SendAllAgain({ consumer, again }: { consumer: string; again: () 
     const { done: ids, problem, isStopped } = await unsentLetters(consumer, (found) => tell({ kind: 'reading', found }));
     if (isStopped) return;
     if (problem !== null) tell(failed('Nothing was sent.', problem));
-    else if (ids.length === 0) tell({ kind: 'over', isBad: false, text: 'All dead letters were sent again already.' });
+    else if (ids.length === 0) tell({ kind: 'over', isBad: false, text: 'All dead letters have already been redriven.' });
     else tell({ kind: 'asking', ids });
   };
   const send = async (ids: string[]): Promise<void> => {
     setCourse({ kind: 'sending', sent: 0, all: ids.length });
     const { done, problem, isStopped } = await sendAgain(consumer, ids, (sent) => tell({ kind: 'sending', sent, all: ids.length }));
-    const text = `${count(done)} of ${plural(ids.length, 'dead letter')} sent again.`;
+    const text = `${count(done)} of ${plural(ids.length, 'dead letter')} redriven.`;
     again();
     if (isStopped) return;
     tell(problem === null ? { kind: 'over', isBad: false, text } : failed(text, problem));
@@ -53,16 +53,16 @@ export function SendAllAgain({ consumer, again }: { consumer: string; again: () 
   };
   return (
     <div class="again">
-      <PlainButton label="Send all again" reason={null} isBusy={isBusy} onPress={() => void read()} />
-      {isBusy && <PlainButton label="Stop" name="Stop sending again" reason={null} onPress={stop} />}
-      {course.kind === 'sending' && <progress aria-label="Sent again" max={course.all} value={course.sent} />}
+      <PlainButton label="Redrive all" reason={null} isBusy={isBusy} onPress={() => void read()} />
+      {isBusy && <PlainButton label="Stop" name="Stop redriving" reason={null} onPress={stop} />}
+      {course.kind === 'sending' && <progress aria-label="Redriven" max={course.all} value={course.sent} />}
       <span role="status" class={course.kind === 'over' && course.isBad ? 'alarm' : ''}>
         {words(course)}
       </span>
       <Confirm
         question={course.kind === 'asking' ? question(consumer, course.ids.length) : null}
-        yes="Send all again"
-        no="Send nothing"
+        yes="Redrive all"
+        no="Cancel"
         onYes={() => course.kind === 'asking' && void send(course.ids)}
         onNo={() => setCourse((now) => (now.kind === 'asking' ? IDLE : now))}
       />
@@ -71,7 +71,7 @@ export function SendAllAgain({ consumer, again }: { consumer: string; again: () 
 }
 
 function question(consumer: string, number: number): string {
-  return `Send ${plural(number, 'dead letter')} again to ${consumer}? If the consumer still fails with them, they come back. Keep this view open meanwhile.`;
+  return `Redrive ${plural(number, 'dead letter')} to ${consumer}? If the consumer still fails on them, they are dead-lettered again. Keep this view open meanwhile.`;
 }
 
 function words(course: Course): string {
@@ -83,10 +83,10 @@ function words(course: Course): string {
     case 'asking':
       return '';
     case 'sending':
-      return `${count(course.sent)} of ${count(course.all)} sent again.`;
+      return `${count(course.sent)} of ${count(course.all)} redriven.`;
   }
 }
 
 function stopped(course: Course): string {
-  return course.kind === 'sending' ? `Stopped after ${count(course.sent)} of ${count(course.all)}. Send all again goes on with the rest.` : 'Stopped: nothing was sent.';
+  return course.kind === 'sending' ? `Stopped after ${count(course.sent)} of ${count(course.all)}. Redrive all continues with the rest.` : 'Stopped: nothing was sent.';
 }

@@ -48,9 +48,9 @@ export function SettingForm({ setting, node, again }: { setting: Setting; node: 
           </select>
         </div>
         <PlainButton label="Set" tone="primary" reason={null} isBusy={isBusy} onPress={() => ask(typed.trim())} />
-        <PlainButton label="Take back" reason={whyNotTakeBack(setting, scope, node)} isBusy={isBusy} onPress={() => ask(null)} />
+        <PlainButton label="Unset" reason={whyNotTakeBack(setting, scope, node)} isBusy={isBusy} onPress={() => ask(null)} />
       </form>
-      <p class="hint">A value takes effect at once and stays until it is taken back. A node's value wins over the cluster's, and that over flags, environment and file.</p>
+      <p class="hint">A value takes effect at once and stays until it is unset. A node's value overrides the cluster's, which overrides flags, environment and file.</p>
       <p id={`${id}-said`} role="status" class={said.isFailure ? 'alarm' : ''}>
         {said.text}
       </p>

@@ -33,10 +33,10 @@ function List({ known, filter }: PartProps) {
   return (
     <>
       <div class="panel row">
-        <Search label="Part of the key, value or origin" value={search} onChange={(text) => go({ search: text })} />
+        <Search label="Filter by key, value or source" value={search} onChange={(text) => go({ search: text })} />
         <label class="check">
           <input type="checkbox" checked={isLiveOnly} onChange={(event) => go({ live: String(event.currentTarget.checked) })} />
-          only keys that change while the node runs
+          only keys that change without a restart
         </label>
       </div>
       <Answered known={known}>{({ node, settings }) => <Rows node={node} rows={matching(settings, node, { search, isLiveOnly })} filter={filter} />}</Answered>
@@ -58,7 +58,7 @@ function Rows({ node, rows, filter }: { node: string; rows: Setting[]; filter: R
         columns={[
           { title: 'key', show: ({ key, whileRunning }) => (whileRunning ? <a href={linkTo('settings', { ...filter, key })}>{key}</a> : key) },
           { title: 'value', show: (setting) => <Value {...setting} /> },
-          { title: 'origin', show: (setting) => <span class={setting.source === 'default' ? 'hint' : ''}>{origin(setting, node)}</span> },
+          { title: 'source', show: (setting) => <span class={setting.source === 'default' ? 'hint' : ''}>{origin(setting, node)}</span> },
           { title: 'changes', show: ({ whileRunning }) => (whileRunning ? 'at once' : <span class="hint">with a restart</span>) },
         ]}
       />
@@ -79,7 +79,7 @@ function One({ known, filter, name }: PartProps & { name: string }) {
       <Answered known={known}>
         {({ node, settings }) => {
           const setting = settings.find(({ key }) => key === name);
-          if (setting === undefined) return <p class="panel empty">There is no key {name}.</p>;
+          if (setting === undefined) return <p class="panel empty">Key {name} does not exist.</p>;
           return (
             <>
               <section class="panel" aria-label={`Setting ${name}`}>

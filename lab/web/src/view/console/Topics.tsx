@@ -29,17 +29,17 @@ function List({ query }: { query: URLSearchParams }) {
   return (
     <>
       <div class="panel row">
-        <Search label="Part of the name" value={search} onChange={(text) => go({ search: text })} />
+        <Search label="Filter by name" value={search} onChange={(text) => go({ search: text })} />
         <label class="check">
           <input type="checkbox" checked={isAll} onChange={(event) => go({ all: String(event.currentTarget.checked) })} />
-          with retry, dead-letter and system topics
+          include retry, dead-letter and system topics
         </label>
       </div>
       <Answered known={known}>
         {({ count: number, topics }) =>
           number === 0 ? (
             <p class="panel empty">
-              {search === '' ? 'There is no topic yet. The first message to a topic creates it, or: ' : 'No topic has this in its name.'}
+              {search === '' ? 'No topic exists yet. Send a message to create one, or run: ' : 'No topic matches.'}
               {search === '' && <code>trijet topic create NAME</code>}
             </p>
           ) : (
@@ -52,8 +52,8 @@ function List({ query }: { query: URLSearchParams }) {
                 order={{ by: sort, change: (by) => go({ sort: by }) }}
                 columns={[
                   { title: 'topic', sort: 'topic', show: ({ topic }) => <a href={linkTo('topics', { name: topic })}>{topic}</a> },
-                  { title: 'messages kept', isNumber: true, sort: 'messages', show: ({ messages }) => count(messages) },
-                  { title: 'size, about', isNumber: true, sort: 'bytes', show: (topic) => size(topic.bytes) },
+                  { title: 'messages retained', isNumber: true, sort: 'messages', show: ({ messages }) => count(messages) },
+                  { title: 'approx. size', isNumber: true, sort: 'bytes', show: (topic) => size(topic.bytes) },
                   { title: 'queues per broker name', isNumber: true, sort: 'writeQueues', show: ({ writeQueues }) => writeQueues },
                   { title: 'permission', show: (topic) => permission(topic.permission) },
                 ]}
@@ -73,7 +73,7 @@ function Producers({ topic: { producers, missing } }: { topic: TopicDetail }) {
       <h2>Producers</h2>
       <p class="hint">
         {producers.length === 0 ? 'Nothing was sent in the last day, or since the nodes started.' : `${rate(producers.reduce((sum, { perSecond }) => sum + perSecond, 0))} in the last minute.`}
-        {missing.length > 0 && ` What ${missing.join(', ')} counted is missing.`}
+        {missing.length > 0 && ` Counts from ${missing.join(', ')} are missing.`}
       </p>
       {producers.length > 0 && (
         <LongTable
@@ -104,10 +104,10 @@ function One({ name }: { name: string }) {
           <>
             <section class="panel" aria-label={`Topic ${name}`}>
               <h2>
-                {name} <a href={linkTo('messages', { topic: name })}>Look at its messages</a>
+                {name} <a href={linkTo('messages', { topic: name })}>View its messages</a>
               </h2>
               <p>
-                {plural(topic.messages, 'message')} kept, about {size(topic.bytes)}; {permission(topic.permission)}.
+                {plural(topic.messages, 'message')} retained, about {size(topic.bytes)}; {permission(topic.permission)}.
               </p>
               {Object.keys(topic.attributes).length > 0 && (
                 <p class="hint">
@@ -131,7 +131,7 @@ function One({ name }: { name: string }) {
                   keyOf={({ consumer }) => consumer}
                   columns={[
                     { title: 'consumer group', value: ({ consumer }) => consumer, show: ({ consumer }) => <a href={linkTo('consumers', { name: consumer })}>{consumer}</a> },
-                    { title: 'messages to read', isNumber: true, value: ({ lag }) => lag, show: ({ lag }) => count(lag) },
+                    { title: 'lag', isNumber: true, value: ({ lag }) => lag, show: ({ lag }) => count(lag) },
                   ]}
                 />
               )}

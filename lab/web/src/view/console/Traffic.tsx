@@ -11,9 +11,9 @@ const PAGE = 100;
 
 /** By what the traffic can be told apart; `view` shows one of them. */
 const KINDS = [
-  { by: 'topic', title: 'Topics', column: 'topic', what: 'What was sent to each topic', view: 'topics' },
-  { by: 'sender', title: 'Senders', column: 'user or producer group', what: 'What each user sent; without users, each producer group', view: null },
-  { by: 'consumer', title: 'Consumer groups', column: 'consumer group', what: 'What each consumer group got', view: 'consumers' },
+  { by: 'topic', title: 'Topics', column: 'topic', what: 'Messages sent to each topic', view: 'topics' },
+  { by: 'sender', title: 'Producers', column: 'user or producer group', what: 'Messages sent by each user or, without users, by each producer group', view: null },
+  { by: 'consumer', title: 'Consumer groups', column: 'consumer group', what: 'Messages delivered to each consumer group', view: 'consumers' },
 ];
 
 /** Who had the most traffic over the last day. */
@@ -39,18 +39,18 @@ export function Traffic() {
             </a>
           ))}
         </nav>
-        <Search key={kind.by} label="Part of the name" value={search} onChange={(text) => goTo('traffic', { ...wanted, search: text })} />
+        <Search key={kind.by} label="Filter by name" value={search} onChange={(text) => goTo('traffic', { ...wanted, search: text })} />
       </div>
       <Answered known={known}>
         {({ count: number, rows, missing }) => (
           <section class="panel" aria-label={kind.title}>
             <h2>The last 24 hours</h2>
             <p class="hint">
-              {kind.what}.{missing.length > 0 && ` What ${missing.join(', ')} counted is missing.`}
+              {kind.what}.{missing.length > 0 && ` Counts from ${missing.join(', ')} are missing.`}
               {restarted.map(({ node, startedAtMillis }) => ` ${node} has counted only since its start, ${age(Date.now() - startedAtMillis!)} ago.`)}
             </p>
             {number === 0 ? (
-              <p class="empty">{search === '' ? 'There was no traffic.' : 'None has this in its name.'}</p>
+              <p class="empty">{search === '' ? 'There was no traffic.' : 'No name matches.'}</p>
             ) : (
               <Table
                 caption={kind.title}
