@@ -37,16 +37,16 @@ tests:
         alertname: TrijetGroupWithoutLeader
         exp_alerts:
           - exp_labels: {severity: critical, group: broker-a}
-            exp_annotations: {summary: "nobody leads broker-a: its messages cannot be sent or read"}
+            exp_annotations: {summary: "broker-a has no leader: its messages cannot be sent or read"}
       - eval_time: 10m
         alertname: TrijetConsumerLate
       - eval_time: 20m
         alertname: TrijetConsumerLate
         exp_alerts:
           - exp_labels: {severity: warning, consumer_group: g, topic: t}
-            exp_annotations: {summary: "g has messages of t that wait for over 10 minutes"}
+            exp_annotations: {summary: "g has messages of t that have waited for over 10 minutes"}
 
-  # Two of three nodes are down: the third knows only that it is not in sync itself. Nobody leads, and that is what is said.
+  # Two of three nodes are down: the third knows only that it is not in sync itself. Only the missing leader is reported.
   - interval: 15s
     input_series:
       - {series: 'trijet_node_role{instance="a",group="broker-a",role="leader"}', values: '0x60'}
@@ -57,9 +57,9 @@ tests:
         alertname: TrijetGroupWithoutLeader
         exp_alerts:
           - exp_labels: {severity: critical, group: broker-a}
-            exp_annotations: {summary: "nobody leads broker-a: its messages cannot be sent or read"}
+            exp_annotations: {summary: "broker-a has no leader: its messages cannot be sent or read"}
 
-  # A certificate that lives eight hours is due when a quarter of it is left, and one that was renewed in time never warns.
+  # A certificate that is valid for eight hours is due when a quarter of that is left, and one that was renewed in time never warns.
   - interval: 5m
     input_series:
       - {series: 'trijet_server_tls_certificate_expiry_seconds{instance="a"}', values: '28800x96'}
@@ -72,7 +72,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations: {summary: "the TLS certificate of a expires in 30m 0s"}
 
-  # What nodes tell when something is wrong with them, and what they tell when all is well.
+  # What faulty nodes report, and what healthy nodes report.
   - interval: 15s
     input_series:
       - {series: 'up{job="trijet",instance="a"}', values: '0x80'}
@@ -113,12 +113,12 @@ tests:
         alertname: TrijetNodeDown
         exp_alerts:
           - exp_labels: {severity: critical, job: trijet, instance: a}
-            exp_annotations: {summary: "a does not answer"}
+            exp_annotations: {summary: "a does not respond"}
       - eval_time: 15m
         alertname: TrijetClientsRefused
         exp_alerts:
           - exp_labels: {severity: critical, instance: b}
-            exp_annotations: {summary: "b refuses clients"}
+            exp_annotations: {summary: "b rejects clients"}
       - {eval_time: 5m, alertname: TrijetNodeNotReady}
       - eval_time: 15m
         alertname: TrijetNodeNotReady
@@ -129,37 +129,37 @@ tests:
         alertname: TrijetSendsStopped
         exp_alerts:
           - exp_labels: {severity: critical, instance: b, group: g, what: sends}
-            exp_annotations: {summary: "b takes no messages of g, which it leads"}
+            exp_annotations: {summary: "b rejects sends to g, which it leads"}
       - eval_time: 15m
         alertname: TrijetPartlyRefused
         exp_alerts:
           - exp_labels: {severity: warning, instance: b, group: g, what: some-sends}
-            exp_annotations: {summary: "b refuses some-sends of g"}
+            exp_annotations: {summary: "b rejects some-sends of g"}
       - eval_time: 15m
         alertname: TrijetReplicaNotInSync
         exp_alerts:
           - exp_labels: {severity: warning, instance: b, group: g, peer: n0}
-            exp_annotations: {summary: "n0 lacks a part of g: stop no other node"}
+            exp_annotations: {summary: "n0 is out of sync in g: stop no other node"}
       - eval_time: 15m
         alertname: TrijetDiskFailed
         exp_alerts:
           - exp_labels: {severity: critical, instance: b}
-            exp_annotations: {summary: "b ended because its disk failed, and runs again"}
+            exp_annotations: {summary: "b restarted after a disk failure"}
       - eval_time: 15m
         alertname: TrijetNodeFailed
         exp_alerts:
           - exp_labels: {severity: warning, instance: c}
-            exp_annotations: {summary: "c failed, crashed or was killed, and runs again"}
+            exp_annotations: {summary: "c restarted after it failed, crashed or was killed"}
       - eval_time: 15m
         alertname: TrijetDiskFilling
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: "the disk of b is 90% full; at 95 % it takes no messages"}
+            exp_annotations: {summary: "the disk of b is 90% full; at 95 % it rejects sends"}
       - eval_time: 15m
         alertname: TrijetDiskSlow
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: "one in a hundred forces of the disk of b takes 190ms"}
+            exp_annotations: {summary: "the p99 fsync latency of b is 190ms"}
       - eval_time: 15m
         alertname: TrijetArchiveFails
         exp_alerts:
@@ -170,12 +170,12 @@ tests:
         alertname: TrijetDeadLetters
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: "messages failed too often and are dead letters now"}
+            exp_annotations: {summary: "messages were dead-lettered after too many failures"}
       - eval_time: 15m
         alertname: TrijetSendsRefused
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: "b refuses sends: more wait to become safe than it may hold"}
+            exp_annotations: {summary: "b rejects sends: too many await commit"}
   - interval: 1m
     input_series:
       - {series: 'trijet_replication_node_slow{instance="a"}', values: '0x70'}
@@ -187,13 +187,13 @@ tests:
         alertname: TrijetNodeSlow
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
-            exp_annotations: {summary: "b leads nothing: its network is much slower than the others'"}
+            exp_annotations: {summary: "b has transferred leadership: its network is much slower than the others'"}
       - {eval_time: 50m, alertname: TrijetZonesRelaxed}
       - eval_time: 65m
         alertname: TrijetZonesRelaxed
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
-            exp_annotations: {summary: "a acknowledges messages that only one zone has"}
+            exp_annotations: {summary: "a acknowledges messages that are stored in only one zone"}
   - interval: 1m
     input_series:
       - {series: 'rocketmq_consumer_lag_latency{consumer_group="trijet-mirror-west", topic="orders"}', values: '90000x10'}
@@ -212,7 +212,7 @@ tests:
         alertname: TrijetMirrorStopped
         exp_alerts:
           - exp_labels: {severity: critical, mirror: west, topic: orders}
-            exp_annotations: {summary: "mirror west has had no success with orders for over two minutes"}
+            exp_annotations: {summary: "mirror west has not synchronized orders for over two minutes"}
       - eval_time: 6m
         alertname: TrijetMirrorMissedMessages
         exp_alerts:

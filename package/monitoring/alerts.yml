@@ -1,4 +1,4 @@
-# Alert rules for Prometheus: put this file under rule_files. docs/monitoring.md says what to do for each.
+# Alert rules for Prometheus: put this file under rule_files. docs/monitoring.md explains what to do for each alert.
 groups:
   - name: trijet
     rules:
@@ -6,30 +6,30 @@ groups:
         expr: up{job="trijet"} == 0
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} does not answer"}
+        annotations: {summary: "{{ $labels.instance }} does not respond"}
       - alert: TrijetGroupWithoutLeader
         expr: sum by (group) (trijet_node_role{role="leader"}) == 0
         for: 30s
         labels: {severity: critical}
-        annotations: {summary: "nobody leads {{ $labels.group }}: its messages cannot be sent or read"}
+        annotations: {summary: "{{ $labels.group }} has no leader: its messages cannot be sent or read"}
       - alert: TrijetClientsRefused
         expr: trijet_doors_open == 0
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} refuses clients"}
+        annotations: {summary: "{{ $labels.instance }} rejects clients"}
       - alert: TrijetSendsStopped
         expr: trijet_refuses{what="sends"} == 1 and on (instance, group) trijet_node_role{role="leader"} == 1
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} takes no messages of {{ $labels.group }}, which it leads"}
+        annotations: {summary: "{{ $labels.instance }} rejects sends to {{ $labels.group }}, which it leads"}
       - alert: TrijetDiskFailed
         expr: trijet_server_last_disk_failure_seconds > 0
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} ended because its disk failed, and runs again"}
+        annotations: {summary: "{{ $labels.instance }} restarted after a disk failure"}
       - alert: TrijetNodeFailed
         expr: trijet_server_last_other_failure_seconds > 0
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} failed, crashed or was killed, and runs again"}
+        annotations: {summary: "{{ $labels.instance }} restarted after it failed, crashed or was killed"}
       - alert: TrijetNodeNotReady
         expr: trijet_ready == 0
         for: 10m
@@ -39,17 +39,17 @@ groups:
         expr: trijet_replica_in_sync == 0 and on (instance, group) trijet_node_role{role="leader"} == 1
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.peer }} lacks a part of {{ $labels.group }}: stop no other node"}
+        annotations: {summary: "{{ $labels.peer }} is out of sync in {{ $labels.group }}: stop no other node"}
       - alert: TrijetPartlyRefused
         expr: trijet_refuses{what!="sends"} == 1
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} refuses {{ $labels.what }} of {{ $labels.group }}"}
+        annotations: {summary: "{{ $labels.instance }} rejects {{ $labels.what }} of {{ $labels.group }}"}
       - alert: TrijetDiskFilling
         expr: trijet_disk_used_ratio > 0.85
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "the disk of {{ $labels.instance }} is {{ $value | humanizePercentage }} full; at 95 % it takes no messages"}
+        annotations: {summary: "the disk of {{ $labels.instance }} is {{ $value | humanizePercentage }} full; at 95 % it rejects sends"}
       - alert: TrijetClockWrong
         expr: trijet_replication_clock_apart_seconds > 1
         for: 1m
@@ -69,17 +69,17 @@ groups:
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(trijet_storage_fsync_seconds_bucket[5m]))) > 0.1
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "one in a hundred forces of the disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }}"}
+        annotations: {summary: "the p99 fsync latency of {{ $labels.instance }} is {{ $value | humanizeDuration }}"}
       - alert: TrijetNodeSlow
         expr: trijet_replication_node_slow > 0
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} leads nothing: its {{ if eq $value 1.0 }}disk{{ else if eq $value 2.0 }}network{{ else }}processor{{ end }} is much slower than the others'"}
+        annotations: {summary: "{{ $labels.instance }} has transferred leadership: its {{ if eq $value 1.0 }}disk{{ else if eq $value 2.0 }}network{{ else }}processor{{ end }} is much slower than the others'"}
       - alert: TrijetZonesRelaxed
         expr: trijet_replication_zones_relaxed > 0
         for: 1h
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} acknowledges messages that only one zone has"}
+        annotations: {summary: "{{ $labels.instance }} acknowledges messages that are stored in only one zone"}
       - alert: TrijetArchiveFails
         expr: increase(trijet_server_archive_calls_failed_total[5m]) > 0
         for: 5m
@@ -89,8 +89,8 @@ groups:
         expr: max by (consumer_group, topic) (rocketmq_consumer_lag_latency) > 600000
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.consumer_group }} has messages of {{ $labels.topic }} that wait for over 10 minutes"}
-      # The source knows this itself, also of a mirror that is dead or cut off.
+        annotations: {summary: "{{ $labels.consumer_group }} has messages of {{ $labels.topic }} that have waited for over 10 minutes"}
+      # The source cluster reports this, so it also fires if the mirror is down or partitioned.
       - alert: TrijetMirrorBehind
         expr: max by (consumer_group, topic) (rocketmq_consumer_lag_latency{consumer_group=~"trijet-mirror-.+"}) > 60000
         for: 2m
@@ -101,7 +101,7 @@ groups:
         expr: time() - trijet_mirror_last_success_timestamp_seconds > 120
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "mirror {{ $labels.mirror }} has had no success with {{ $labels.topic }} for over two minutes"}
+        annotations: {summary: "mirror {{ $labels.mirror }} has not synchronized {{ $labels.topic }} for over two minutes"}
       - alert: TrijetMirrorMissedMessages
         expr: increase(trijet_mirror_gone_messages_total[10m]) > 0
         labels: {severity: critical}
@@ -109,9 +109,9 @@ groups:
       - alert: TrijetDeadLetters
         expr: increase(trijet_broker_messages_dead_total[10m]) > 0
         labels: {severity: warning}
-        annotations: {summary: "messages failed too often and are dead letters now"}
+        annotations: {summary: "messages were dead-lettered after too many failures"}
       - alert: TrijetSendsRefused
         expr: rate(trijet_broker_sends_busy_total[5m]) > 0
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} refuses sends: more wait to become safe than it may hold"}
+        annotations: {summary: "{{ $labels.instance }} rejects sends: too many await commit"}

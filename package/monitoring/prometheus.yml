@@ -1,4 +1,4 @@
-# A configuration for Prometheus that watches three nodes: change the addresses.
+# A Prometheus configuration that scrapes three nodes: change the addresses.
 global:
   scrape_interval: 15s
 rule_files:

@@ -1,25 +1,25 @@
 # SPDX-License-Identifier: Apache-2.0
 # The image that './trijet package --image' builds, in your registry.
 image: trijet:0.2.0
-# Empty: the default of Kubernetes.
+# Empty: the Kubernetes default.
 imagePullPolicy: ""
 # For example [{name: registry}].
 imagePullSecrets: []
 
-# Nodes that form the cluster: 3, or 5 to tolerate two failures. It cannot be changed later.
+# Number of nodes that form the cluster: 3, or 5 to tolerate two failures. It cannot be changed later.
 initialNodes: 3
-# Nodes that run. Those beyond initialNodes join the cluster by themselves. Change it here, never with 'kubectl scale'.
+# Number of running nodes. Those beyond initialNodes join automatically. Change it here, never with 'kubectl scale'.
 nodes: 3
-# Nodes that 'trijet node remove' has taken out, for example [trijet-3, trijet-4]. A smaller 'nodes' is rejected unless
+# Nodes that 'trijet node remove' has removed, for example [trijet-3, trijet-4]. A smaller 'nodes' is rejected unless
 # every pod that it deletes is listed here.
 removedNodes: []
 
-# The Service RELEASE-clients, which routes then name instead of the pods: clients need no new route after a failover.
+# The Service RELEASE-clients, which routes advertise instead of the pods: clients need no new route after a failover.
 oneAddress:
   enabled: false
-  # LoadBalancer for clients outside of Kubernetes.
+  # LoadBalancer for clients outside Kubernetes.
   type: ClusterIP
-  # The name at which clients reach it. Empty: the Service's own.
+  # The host name that clients use to reach it. Empty: the Service's own name.
   host: ""
   annotations: {}
 
@@ -27,7 +27,7 @@ oneAddress:
 # chart's own. Ports of pods and Services follow the keys that end in -listen.
 settings: {}
 
-# The Secret whose key 'secret' all nodes share. The chart does not create it. Empty: it has the release's name.
+# The Secret whose key 'secret' all nodes share. The chart does not create it. Empty: the release name.
 secretName: ""
 
 # Settings that name a text file, each with the Secret that holds it. A pod gets a private copy when it starts:
@@ -36,12 +36,12 @@ secretFiles: {}
 
 tls:
   # A Secret with tls.crt and tls.key, as cert-manager creates it. Nodes load a renewed certificate without a restart.
-  # It must be valid for *.RELEASE and for the host of oneAddress, which clients that check the host need.
+  # It must be valid for *.RELEASE and, for clients that verify the host name, for the host of oneAddress.
   secretName: ""
-  # Its key with the issuer's certificate, for tls-trust and for commands in the pods. Empty: it has none.
+  # The Secret's key with the CA certificate, for tls-trust and for commands in the pods. Empty: it has none.
   caKey: ca.crt
 
-# Kubernetes cannot change either in a StatefulSet. docs/deploy.md shows how to enlarge the volumes.
+# Kubernetes cannot change these in a StatefulSet. docs/deploy.md shows how to enlarge the volumes.
 storage:
   size: 100Gi
   # Empty: the default class.
@@ -61,8 +61,8 @@ serviceAccount:
 podSecurityContext: {}
 securityContext: {}
 
-# The rest is written as in a pod's specification.
-# For example [{name: TRIJET_NODE_HEAP, value: 1g}]. A variable replaces the chart's own of that name.
+# The remaining values have the format of a pod specification.
+# For example [{name: TRIJET_NODE_HEAP, value: 1g}]. A variable overrides the chart's variable of the same name.
 env: []
 envFrom: []
 podAnnotations: {}
