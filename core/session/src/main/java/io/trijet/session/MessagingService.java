@@ -54,12 +54,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Takes every call of the gRPC port, checks who makes it, and passes it on to whoever answers it (RocketMQ:
-/// `GrpcMessagingApplication` and its pipelines). Any thread; the work happens on the session lane.
+/// Receives every call on the gRPC port, authenticates the caller, and dispatches the call to its handler (RocketMQ:
+/// `GrpcMessagingApplication` and its pipelines). Thread-safe; the work runs on the session lane.
 ///
-/// The broker checks each request that reaches it, but some calls are answered from a cache or change only a session.
-/// So with `authentication = enforcing` the signature is checked when a call begins, before a stranger's request is
-/// read, and again with the permissions for each request, so that a stream does not outlast its user.
+/// The broker checks each request that reaches it, but some calls are served from a cache or change only a session. So
+/// with `authentication = enforcing`, the signature is verified when a call begins, before an unauthenticated client's
+/// request is read, and again, with the permissions, for each request, so that a stream does not outlive its user.
 public final class MessagingService implements CallService {
     /// No shard can have this name.
     private static final String LANE = "version 5 sessions";

@@ -11,8 +11,8 @@ import io.trijet.shard.config.NodeConfig;
 
 /// Identity of one shard, and the environment and lane that it runs in.
 ///
-/// `name` is the broker's name on the wire, `number` its place among the cluster's shards. The first shard also
-/// keeps what belongs to the whole cluster.
+/// `name` is the broker name on the wire, `number` the shard's index in the cluster. The first shard also holds the
+/// cluster-wide state.
 public record ShardContext(NodeConfig config, String name, int number, Environment environment, Lane lane) {
     public boolean isFirst() {
         return number == 0;

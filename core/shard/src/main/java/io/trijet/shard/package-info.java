@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/// What a broker name is: one replicated commit log, the state and indexes that follow from it, what appends to it,
-/// the clients that are connected, and the way of a request to the node that leads it.
+/// A shard (a broker name to users): one replicated commit log, the state and indexes derived from it, the code that
+/// appends to it, the connected clients, and the routing of requests to its leader.
 ///
-/// Start with `ShardContext` and `state`, which has topics, groups and offsets. `index` and `log` find messages and
-/// keep up with the log, `append` and `message` write, `request`, `forward` and `route` bring a request to its log
-/// and the answer back. The module `broker` answers the requests; nothing here knows its handlers.
+/// Start with `ShardContext` and `state`, which holds topics, groups and offsets. `index` and `log` look up messages
+/// and follow the log, `append` and `message` write, and `request`, `forward` and `route` carry a request to its log
+/// and the response back. The `broker` module handles the requests; nothing here depends on its handlers.
 @NullMarked
 package io.trijet.shard;
 

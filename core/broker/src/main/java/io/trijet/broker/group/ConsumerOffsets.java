@@ -112,7 +112,7 @@ public final class ConsumerOffsets {
             return;
         }
         if (!waiting.hasRoom(0)) {
-            exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many requests are waiting for replication; try again");
+            exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many requests are waiting for offsets to be committed; try again");
             return;
         }
         machine.flushOffsets();

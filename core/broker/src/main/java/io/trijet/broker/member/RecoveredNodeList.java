@@ -9,11 +9,10 @@ import io.trijet.shard.append.AppendListener;
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.state.StateChange;
 
-/// Logs the list of nodes again after a forced recovery of the first shard. Owned by that shard's lane; its leader
-/// decides.
+/// Logs the node list again after a forced recovery of the first shard. Owned by that shard's lane; its leader decides.
 ///
-/// Nodes keep the list with the highest number that they have heard, also if the surviving log lacks it. So each
-/// generation numbers its lists above all that an earlier one can have.
+/// Nodes keep the highest-numbered list that they have received, even if the surviving log lacks it. Each generation
+/// therefore numbers its lists above any number that an earlier generation can have used.
 public final class RecoveredNodeList implements Feature {
     private static final long LISTS_IN_A_GENERATION = 1_000_000;
 

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/// Decides when copies of a node that is away are to be made again on others. Pure.
+/// Decides when the replicas of a node that is down are rebuilt on other nodes. Pure.
 ///
-/// Only one node at a time: if a second one is away, too, the network is the likelier cause, and copying would load
-/// what is left. And only where there is a node that does not have the copies yet.
+/// Only one node is repaired at a time: if a second one is also down, the network is the likelier cause, and copying
+/// would load what is left of it. A repair also needs a node that does not have the replicas yet.
 final class RepairRule {
     private RepairRule() {}
 

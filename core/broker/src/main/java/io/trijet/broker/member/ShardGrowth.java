@@ -12,10 +12,11 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives a cluster that has grown more shards, by `GrowthRule`. Owned by the first shard's lane; its leader decides.
+/// Adds shards to a cluster that has grown, following `GrowthRule`. Owned by the first shard's lane; its leader
+/// decides.
 ///
-/// A shard stays for good, so none is added before the new nodes have voted for `Limit.ADD_BROKER_NAMES_AFTER`: an
-/// addition that fails, or is taken back at once, leaves nothing behind.
+/// A shard cannot be removed, so none is added until the new nodes have been voters for `Limit.ADD_BROKER_NAMES_AFTER`:
+/// a node addition that fails, or is reverted at once, leaves nothing behind.
 public final class ShardGrowth implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(ShardGrowth.class);
 
@@ -54,6 +55,6 @@ public final class ShardGrowth implements Feature {
 
     private void change(NodeList next) {
         LOG.info("nodes=\"{}\" because there are too few broker names for them", next);
-        members.change(next, refusal -> refusal.ifPresent(why -> LOG.warn("no broker name is added why=\"{}\"", why)));
+        members.change(next, refusal -> refusal.ifPresent(why -> LOG.warn("no broker name added why=\"{}\"", why)));
     }
 }

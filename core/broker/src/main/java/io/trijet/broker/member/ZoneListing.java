@@ -12,10 +12,10 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes the zones of the nodes' configurations into the list of nodes, as their racks, so that copies are spread over
-/// the zones. Owned by the first shard's lane; its leader decides.
+/// Copies the zones from the nodes' configurations into the node list as their racks, so that replicas are spread
+/// across zones. Owned by the first shard's lane; its leader decides.
 ///
-/// A cluster whose nodes never changed has no list, and needs none: every node keeps everything.
+/// A cluster whose nodes never changed has no list and needs none: every node replicates every shard.
 public final class ZoneListing implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneListing.class);
     private static final long AGAIN_NANOS = Duration.ofSeconds(30).toNanos();
@@ -56,7 +56,7 @@ public final class ZoneListing implements Feature {
                     if (refusal.isEmpty()) return;
                     notBeforeNanos = context.clock().nanos() + AGAIN_NANOS;
                     LOG.warn(
-                            "copies are not spread over these zones yet zones={} why=\"{}\"", differing, refusal.get());
+                            "replicas are not yet spread across these zones zones={} why=\"{}\"", differing, refusal.get());
                 });
     }
 }

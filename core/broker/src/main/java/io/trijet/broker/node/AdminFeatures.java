@@ -18,7 +18,7 @@ import io.trijet.broker.log.QueuePageHandler;
 import io.trijet.broker.topic.TopicStatistics;
 import java.util.List;
 
-/// Creates the features that answer administration tools about one shard.
+/// Creates the features that serve administration tools for one shard.
 final class AdminFeatures {
     private AdminFeatures() {}
 

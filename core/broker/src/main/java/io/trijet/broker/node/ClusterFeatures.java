@@ -31,7 +31,7 @@ import io.trijet.broker.upgrade.ClusterUpgrade;
 import io.trijet.shard.topic.ClusterTopics;
 import java.util.List;
 
-/// Creates the features for the whole cluster, which the first shard has: topics, routes, users, upgrades.
+/// Creates the cluster-wide features, which belong to the first shard: topics, routes, users, upgrades.
 final class ClusterFeatures {
     private ClusterFeatures() {}
 

@@ -7,9 +7,9 @@ import io.trijet.shard.access.AccessControl;
 import io.trijet.shard.retention.ClusterRetention;
 import io.trijet.shard.state.SharedCatalog;
 
-/// Cluster-wide state from the first shard's log, for all shards of this node: topics, groups and users,
-/// who may do what, the features that every member has, and which nodes there are. `disks` are not in the log.
-/// `retention` decides what may be deleted.
+/// Cluster-wide state from the first shard's log, shared by all shards of this node: topics, groups and users,
+/// permissions, the features that every member supports, and the node list. `disks` are not in the log. `retention`
+/// decides what may be deleted.
 public record ClusterState(
         SharedCatalog catalog,
         AccessControl access,

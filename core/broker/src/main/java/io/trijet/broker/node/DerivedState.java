@@ -12,11 +12,11 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Collections;
 
-/// State that a shard derives from its log: the broker state, the indexes and the checkpoints.
-/// Cuts, rewinds and rebuilds it when the log is not what it was.
+/// The state that a shard derives from its log: the broker state, the indexes and the checkpoints. Truncates, rewinds
+/// and rebuilds it when the log is truncated or replaced.
 ///
-/// Owned by the shard's lane. Each method but `cut` leaves a state of one position, from which the indexer
-/// reads on up to the safe end.
+/// Owned by the shard's lane. Every method except `cut` leaves the state consistent at one position, from which the
+/// indexer continues up to the safe end.
 final class DerivedState {
     private final ShardParts parts;
     private final StateMachine machine;
@@ -32,7 +32,7 @@ final class DerivedState {
     void checkBeginning() throws IOException {
         long start = log.startPosition();
         if (start > 0 && parts.checkpoints().latest().isEmpty()) {
-            throw new IOException("the log begins at " + start + " and no whole checkpoint says what came before. "
+            throw new IOException("the log begins at " + start + " and no complete checkpoint covers what came before. "
                     + DataDirectory.REPLACEMENT);
         }
     }

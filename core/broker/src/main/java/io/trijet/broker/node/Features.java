@@ -16,7 +16,7 @@ import io.trijet.broker.transaction.Transactions;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Creates all features of a group's broker, and gives each what it uses. Those for the whole cluster (topics,
+/// Creates all features of a shard's broker and passes each its dependencies. The cluster-wide ones (topics,
 /// subscription groups, registrations, routes) belong to the first shard.
 final class Features {
     private Features() {}

@@ -23,10 +23,10 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Which nodes the cluster has, and which are to vote in every shard, as far as this node knows it to be safe.
-/// Whoever has to do with others here hears of those that come and leave.
+/// The cluster's nodes, and which of them are to vote in every shard, as far as this node knows that to be safe.
+/// Components that communicate with other nodes are notified when nodes join or leave.
 ///
-/// Any thread may ask; told on the first shard's lane.
+/// Readable from any thread; updated on the first shard's lane.
 public final class KnownNodes {
     private static final Logger LOG = LoggerFactory.getLogger(KnownNodes.class);
 
@@ -77,7 +77,7 @@ public final class KnownNodes {
         else recovering.add(shard);
     }
 
-    /// The nodes that are to vote in a shard which was recovered by force without them, and do not yet.
+    /// The intended voters of a shard that were left out of its forced recovery and do not vote again yet.
     Set<NodeId> givenUp() {
         var found = new TreeSet<NodeId>();
         for (int shard : recovering) {
@@ -111,7 +111,7 @@ public final class KnownNodes {
         connect(NodeList.AS_FORMED, list);
     }
 
-    /// `listener` hears, on the first shard's lane, that nodes came or left. Before the node starts.
+    /// `listener` is called on the first shard's lane when nodes join or leave. Call this before the node starts.
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }
@@ -121,7 +121,7 @@ public final class KnownNodes {
         return trouble.isEmpty() ? Optional.empty() : Optional.of(trouble);
     }
 
-    /// True once this node has heard that this very list removed it. It hears nothing more.
+    /// True once this node has learned that exactly this list removed it. It receives nothing after that.
     public boolean hasLeftBy(NodeList list) {
         return leftBy.equals(Optional.of(list));
     }
@@ -142,7 +142,7 @@ public final class KnownNodes {
         }
         remember(list);
         if (!goesOnFrom(list)) {
-            refuse("this node began with other members than the cluster has, and knows them now: start it again");
+            refuse("this node started with members that differ from the cluster's, and has now learned the" + " correct ones: restart it");
             return;
         }
         config.nodes().become(list);
@@ -153,8 +153,8 @@ public final class KnownNodes {
         connect(before, list);
     }
 
-    /// The next start refuses, too. Nobody is to hear from this node who belongs to the cluster, nor one that was
-    /// removed with it and asks to come again.
+    /// The next start is rejected too. This node must not contact any member of the cluster, nor a node that was
+    /// removed with it and asks to rejoin.
     private void leave(NodeList list) {
         leftBy = Optional.of(list);
         remember(list);
@@ -180,13 +180,13 @@ public final class KnownNodes {
         return true;
     }
 
-    /// Without it the next start would begin with an older list, and hear this one again.
+    /// Otherwise the next start would begin with an older list and receive this one again.
     private void remember(NodeList list) {
         try {
             StoredNodes.write(environment.disk(), list);
             stored = list;
         } catch (IOException e) {
-            LOG.warn("the list of nodes was not written why={}", e.toString());
+            LOG.warn("the node list could not be written why={}", e.toString());
         }
     }
 

@@ -4,6 +4,6 @@ package io.trijet.broker.node;
 import io.trijet.broker.transaction.ProducerQuestions;
 import io.trijet.shard.client.SharedMemberships;
 
-/// Connected clients as all shards of a node know them: the members of consumer groups,
-/// and the producers to ask about a transaction. The first shard's lane keeps them.
+/// The connected clients as seen by all shards of a node: the members of consumer groups, and the producers to ask
+/// about a transaction. Maintained by the first shard's lane.
 public record NodeClients(SharedMemberships memberships, ProducerQuestions producers) {}

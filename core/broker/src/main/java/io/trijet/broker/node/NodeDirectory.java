@@ -16,8 +16,8 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// The data directory of a node: formats it, takes it for a process, and makes room in it for shards that the
-/// cluster got later.
+/// The data directory of a node: formats it, claims it for a process, and prepares it for shards that were added to the
+/// cluster later.
 public final class NodeDirectory {
     private final NodeConfig config;
     private final Environment environment;
@@ -89,7 +89,7 @@ public final class NodeDirectory {
     /// The same for the next shard, while the node runs.
     void add(String shard, int number) throws IOException {
         var found = DataDirectory.identity(environment.disk())
-                .orElseThrow(() -> new IOException("the data directory is not formatted any more"));
+                .orElseThrow(() -> new IOException("the data directory is no longer formatted"));
         formatLog(shard, number);
         var before = config.shards().subList(0, number);
         DataDirectory.grow(

@@ -11,10 +11,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 
-/// Tells the members which nodes the cluster has, once they have changed: each when it is connected, and one each
+/// Sends the node list to the members once it has changed: to each member when it connects, and to one member per
 /// second in turn, because that message may be lost.
 ///
-/// Who was away while they changed may not know the node that leads now, and could learn it from no log.
+/// A node that was down during the change may not know the current leader, and could not learn of it from any log.
 final class NodeListExchange implements Feature {
     /// No shard can have this name.
     private static final String CHANNEL = "cluster nodes";

@@ -31,7 +31,7 @@ import io.trijet.shard.route.ShardSelector;
 import io.trijet.shard.state.SharedCatalog;
 import java.io.IOException;
 
-/// Objects shared by all shards of one node, by their jobs. Each documents its owner; any lane may read.
+/// The objects shared by all shards of one node, grouped by purpose. Each documents its owner; any lane may read.
 public record NodeParts(
         NodeConfig config,
         Environment environment,

@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/// The replicas of one node, in the order of their shards' numbers, and what all of them are told.
+/// The replicas of one node, ordered by shard number, and the operations that apply to all of them.
 ///
-/// Any thread may ask. One that comes later is taken in on the first shard's lane.
+/// Readable from any thread. Later replicas are added on the first shard's lane.
 public final class NodeReplicas {
     private final NodeParts node;
     private final NodeConfig config;
@@ -59,8 +59,8 @@ public final class NodeReplicas {
 
     /// Formats and opens the log of the next shard: takes as long as the disk needs. Nobody knows of it before `add`.
     ReplicaHandle create(String shard, int number) throws IOException {
-        // Else the next start would refuse the directory.
-        if (!node.cluster().nodes().isStored(shard)) throw new IOException("the list of nodes was not written");
+        // Otherwise the next start would reject the directory.
+        if (!node.cluster().nodes().isStored(shard)) throw new IOException("the node list was not written");
         directory.add(shard, number);
         return open(shard, number);
     }
@@ -107,7 +107,7 @@ public final class NodeReplicas {
         return all;
     }
 
-    /// What an operator has to see to after a forced recovery.
+    /// What an operator must attend to after a forced recovery.
     public List<String> warnings() {
         return all.stream()
                 .flatMap(replica -> replica.picture().stream())
@@ -118,11 +118,9 @@ public final class NodeReplicas {
     private static Optional<String> warning(ReplicationView shard) {
         var recovery = shard.recovery();
         if (!recovery.conflict().isEmpty())
-            return Optional.of(shard.shard() + " is stopped here: " + recovery.conflict());
+            return Optional.of(shard.shard() + " is stopped on this node: " + recovery.conflict());
         if (recovery.isRestored()) return Optional.empty();
-        return Optional.of(shard.shard() + " was recovered by force, and only "
-                + new TreeSet<>(shard.voters().now())
-                + " must have a message before it is acknowledged: start or replace the other nodes");
+        return Optional.of(shard.shard() + " had a forced recovery, and only " + new TreeSet<>(shard.voters().now()) + " must have a message before it is acknowledged: start or replace the other nodes");
     }
 
     public ReplicaHandle first() {
@@ -132,7 +130,7 @@ public final class NodeReplicas {
     public ReplicaHandle named(String shard) {
         int number = config.shardNumber(shard);
         if (number < 0 || number >= all.size())
-            throw new IllegalArgumentException("no broker name " + shard + " here, only " + config.shards());
+            throw new IllegalArgumentException("broker name " + shard + " does not exist on this node, which has " + config.shards());
         return all.get(number);
     }
 

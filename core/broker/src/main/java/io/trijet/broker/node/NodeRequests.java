@@ -7,8 +7,8 @@ import io.trijet.shard.request.PendingRoom;
 import io.trijet.shard.route.ClientMoves;
 import io.trijet.shard.route.RequestRouter;
 
-/// Way of a request from this node to its handler: `router` knows the shard, `quotas` slow down who asks too much,
-/// `moves` sends clients to other nodes, `forwarder` knows the way to the shard's leader.
-/// `parked` is the room for requests that wait for a leader or for a topic.
+/// The components that take a request from this node to its handler: `router` selects the shard, `quotas` throttle
+/// clients that exceed their quota, `moves` sends clients to other nodes, and `forwarder` reaches the shard's leader.
+/// `parked` is the capacity for requests that wait for a leader or for a topic.
 public record NodeRequests(
         RequestRouter router, Quotas quotas, ClientMoves moves, Forwarder forwarder, PendingRoom parked) {}

@@ -9,8 +9,8 @@ import io.trijet.shard.route.KnownLeaders;
 
 /// Leaders of all shards, and the addresses at which clients reach them.
 ///
-/// `leads` is what the shards of this node know of their leaders; each writes its own. `leaders` are these and
-/// what other members say of theirs. `foreign` are brokers of other clusters.
+/// `leads` is what the shards of this node know about their leaders; each shard writes its own entry. `leaders`
+/// combines that with what other members report about their shards. `foreign` are brokers of other clusters.
 public record NodeRoutes(
         ShardLeaders leads,
         KnownLeaders leaders,

@@ -39,8 +39,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
-/// One shard's replica as the rest of the node uses it, from any thread: passes each call to the shard's lane.
-/// Outcomes come on that lane.
+/// A thread-safe handle to one shard's replica for the rest of the node: passes each call to the shard's lane. Outcomes
+/// are delivered on that lane.
 public final class ReplicaHandle implements ShardEndpoint {
     /// Of what is kept besides the log, in one answer.
     private static final int KEPT_BYTES = 1 << 20;

@@ -6,7 +6,7 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.replication.log.ReplicationParts;
 import java.io.IOException;
 
-/// Makes a shard's replication from the cluster's mode.
+/// Creates a shard's replication for the cluster's mode.
 @FunctionalInterface
 public interface ReplicationOpener {
     Replication open(ReplicationMode mode, ReplicationParts parts) throws IOException;

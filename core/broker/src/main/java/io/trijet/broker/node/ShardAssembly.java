@@ -165,7 +165,7 @@ final class ShardAssembly {
             KeptArchive archive,
             KeptExchange kept) {}
 
-    /// Tells those who know queues, or wait at them, what has become of archived messages.
+    /// Notifies the components that track queues, or wait on them, of the state of archived messages.
     private record Archived(ConsumeQueues queues, MessageArrivals arrivals) implements KeptArchive.Listener {
         @Override
         public void moved(Set<String> topics) {

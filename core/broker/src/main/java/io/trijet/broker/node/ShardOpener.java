@@ -14,10 +14,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the shards that the cluster gets while this node runs, one after the other.
+/// Opens the shards that are added to the cluster while this node runs, one at a time.
 ///
-/// That waits for the disk, so no lane of the node does it: whoever runs the node hears `onDue`, and calls `open` on
-/// a thread of its own, which owns this object. After the disk has failed nothing more is tried; the node goes on
+/// Opening blocks on the disk, so it runs on no lane of the node: the node's host is notified through `onDue` and calls
+/// `open` on its own thread, which owns this object. After a disk failure nothing more is attempted; the node continues
 /// with the shards that it has.
 public final class ShardOpener {
     private static final Logger LOG = LoggerFactory.getLogger(ShardOpener.class);
@@ -44,7 +44,8 @@ public final class ShardOpener {
         node.cluster().nodes().onChange(this::tellIfDue);
     }
 
-    /// From now on `whenDue` hears, on a lane, that there may be a `next` one. Once the node has started.
+    /// From now on `whenDue` is called on a lane when there may be a `next` shard. Call this after the node has
+    /// started.
     public void onDue(Runnable whenDue) {
         listener = whenDue;
         first.post(this::tellIfDue);
@@ -61,7 +62,7 @@ public final class ShardOpener {
         return added.lacking().stream().findFirst().filter(_ -> !isBusy).map(name -> new Lacking(name, count));
     }
 
-    /// Takes as long as the disk needs. `whenServed` hears on a lane once the node answers for the shard.
+    /// Blocks on the disk. `whenServed` is called on a lane once the node serves the shard.
     public void open(Lacking shard, Consumer<Lacking> whenServed) {
         count++;
         trouble = "";
@@ -74,7 +75,7 @@ public final class ShardOpener {
                 tellIfDue();
             });
         } catch (IOException e) {
-            cannot(shard, e.getMessage() + ": see to its disk, and restart it");
+            cannot(shard, e.getMessage() + ": check its disk, and restart it");
         }
     }
 

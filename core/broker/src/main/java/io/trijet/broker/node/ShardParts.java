@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/// Parts that `ShardReplica` drives: those that features share, and those that only it touches.
+/// The parts that `ShardReplica` drives: those shared by features, and those that only it uses.
 record ShardParts(
         ShardServices services,
         DerivedIndexes indexes,
@@ -41,7 +41,7 @@ record ShardParts(
     UncheckedIOException failure(IOException why) {
         var context = services.context();
         return new UncheckedIOException(
-                context.name() + " on " + context.config().self() + " cannot go on", why);
+                context.name() + " on " + context.config().self() + " cannot continue", why);
     }
 
     /// Ends the shard: nothing that it owns is used afterwards.

@@ -4,8 +4,8 @@ package io.trijet.broker.node;
 import io.trijet.replication.Leadership;
 import io.trijet.shard.ShardContext;
 
-/// Tells the rest of the node what a shard knows: who leads it, and, in the first shard, what the cluster's
-/// catalog and feature level are. Owned by the shard's lane.
+/// Publishes a shard's state to the rest of the node: its leader and, for the first shard, the cluster's catalog and
+/// feature level. Owned by the shard's lane.
 final class ShardPublisher {
     private final ShardParts parts;
     private final ShardServices services;

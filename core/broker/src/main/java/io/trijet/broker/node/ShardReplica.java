@@ -22,18 +22,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One shard's replica on its lane: follows the events of its log and its replication, leads when it is told
-/// to, and says when requests may be served.
+/// One shard's replica on its lane: reacts to the events of its log and its replication, takes over as leader when
+/// notified, and decides when requests may be served.
 ///
-/// Leads once the clock is compared and the tail of the log is read; before that, and while the state is rebuilt,
-/// requests are turned away by closing their connection: clients go elsewhere at once. Other threads use its
-/// `ReplicaHandle`.
+/// It acts as leader only after comparing its clock with the other nodes' and reading the tail of the log. Before that,
+/// and while the state is rebuilt, requests are rejected by closing their connection, so clients move to another node
+/// immediately. Other threads use its `ReplicaHandle`.
 final class ShardReplica implements Replication.Listener {
     private static final Logger logger = LoggerFactory.getLogger(ShardReplica.class);
 
     private static final long DRAIN_BEAT_NANOS = Duration.ofMillis(10).toNanos();
     private static final long CLOCK_LOOK_NANOS = Duration.ofMillis(50).toNanos();
-    /// Two seconds: answers that are slow tell nothing, and a cluster on such links must work, too.
+    /// Two seconds: slow responses say nothing about the clock, and a cluster on slow links must work too.
     private static final int MOST_CLOCK_LOOKS = 40;
 
     private final ShardParts parts;
@@ -105,7 +105,7 @@ final class ShardReplica implements Replication.Listener {
         services.node().detector().onChange(context.lane(), (member, health) -> {
             if (health.state() == MemberHealth.State.ALIVE) context.lane().post(() -> requests.reached(member));
         });
-        // Replication has told again what a crash may have kept from being saved.
+        // Replication has reported again what a crash may have prevented from being saved.
         if (!awaitsState) parts.orStop(derived::checkBeginning);
         parts.orStop(parts.indexer()::mustCatchUp);
         started = true;
@@ -253,7 +253,8 @@ final class ShardReplica implements Replication.Listener {
         leadOnceClockIsCompared(term, context.config().electsLeaders() ? MOST_CLOCK_LOOKS : 0);
     }
 
-    /// A process may be elected before it has heard that its wall clock is wrong, and would date messages by it.
+    /// A process may be elected before it has learned that its wall clock is wrong, and would timestamp messages
+    /// with it.
     private void leadOnceClockIsCompared(long term, int looksLeft) {
         var clock = services.node().clock();
         if (clock.isCompared() || looksLeft == 0) {

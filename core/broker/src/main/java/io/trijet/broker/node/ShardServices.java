@@ -6,8 +6,8 @@ import io.trijet.shard.ShardContext;
 import io.trijet.shard.leader.ShardLeadership;
 import io.trijet.shard.statistics.TrafficCounters;
 
-/// Shared objects of one shard, by their jobs, from which its features are built. Only the assembly sees them all: a
-/// feature is given what it uses.
+/// The shared objects of one shard, grouped by purpose, from which its features are built. Only the assembly sees them
+/// all: each feature receives only what it uses.
 ///
 /// `node` is what the shards of this node share.
 record ShardServices(

@@ -7,9 +7,9 @@ import io.trijet.shard.state.StateProposals;
 import io.trijet.shard.topic.BrokerTopics;
 import java.util.function.Supplier;
 
-/// A shard's replicated broker state, and how it is changed.
+/// A shard's replicated broker state, and the means to change it.
 ///
-/// `machine` has the state of this shard's own log. `catalog` has the topics, subscription groups and users of
-/// the cluster, which are in the first shard's log; `topics` are those that this shard has queues of.
+/// `machine` holds the state of this shard's own log. `catalog` holds the cluster's topics, subscription groups and
+/// users, which are in the first shard's log; `topics` are those that have queues on this shard.
 record ShardState(
         StateMachine machine, StateProposals changes, Supplier<? extends Catalog> catalog, BrokerTopics topics) {}

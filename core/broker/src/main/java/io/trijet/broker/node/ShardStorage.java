@@ -13,10 +13,10 @@ import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.KeyIndex;
 import io.trijet.storage.kept.KeptExchange;
 
-/// A shard's log, the indexes that are built from it, and what finds messages with them.
+/// A shard's log, the indexes built from it, and the components that look up messages in them.
 ///
-/// `arrivals` tells of new messages in the indexes, `housekeeping` watches the disk and deletes old log. `kept`
-/// gives away what is kept besides the log.
+/// `arrivals` reports new messages in the indexes, and `housekeeping` monitors the disk and deletes old parts of the
+/// log. `kept` serves the data that is kept outside the log.
 record ShardStorage(
         Log log,
         ConsumeQueues queues,

@@ -76,7 +76,7 @@ final class ViewPublisher {
                 services.storage().sizes()::averages);
     }
 
-    /// What the shard refuses now.
+    /// What the shard currently rejects.
     static List<Refusal> refusals(ShardServices services) {
         var storage = services.storage();
         var found = new ArrayList<>(Refusal.of(

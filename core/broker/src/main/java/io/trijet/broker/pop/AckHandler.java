@@ -23,17 +23,17 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Handles what consumers say of popped messages: done, or later.
+/// Handles acknowledgements of popped messages and changes of their invisible time.
 ///
-/// Owned by the shard's lane. A consumer is answered once it is safe, so that nothing acknowledged comes again. What
-/// one pass of the lane brings is written together.
+/// Owned by the shard's lane. The response is sent once the change is safe, so an acknowledged message is never
+/// redelivered. The changes of one pass of the lane are written together.
 public final class AckHandler implements Feature {
     /// Messages in one batch of acknowledgements: as many as the largest pop can deliver.
     static final int MAX_BATCH_MESSAGES = 10_000;
     /// Acknowledgements in one record: with the longest names they fit a small one.
     private static final int MAX_RECORD_MESSAGES = 1024;
 
-    private static final String LOST = "leadership was lost while messages were acknowledged";
+    private static final String LOST = "leadership was lost while messages were being acknowledged";
 
     private record Waiting(Exchange exchange, Result result) {}
 
@@ -70,7 +70,7 @@ public final class AckHandler implements Feature {
         if (count > MAX_BATCH_MESSAGES) {
             exchange.refuse(
                     ResponseCode.INVALID_PARAMETER,
-                    "the batch acknowledges " + count + " messages, and may have " + MAX_BATCH_MESSAGES);
+                    "the batch acknowledges " + count + " messages; the maximum is " + MAX_BATCH_MESSAGES);
             return;
         }
         if (!parts.leadership().isHere()) {
@@ -102,7 +102,7 @@ public final class AckHandler implements Feature {
             return Response.refuse(
                     ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());
         if (poppedMillis.isEmpty())
-            return Response.refuse(ResponseCode.INVALID_PARAMETER, "extraInfo is no receipt handle");
+            return Response.refuse(ResponseCode.INVALID_PARAMETER, "extraInfo is not a valid receipt handle");
         var delivery =
                 machine.state().deliveries(message.group(), message.queue()).of(message.queueOffset());
         long next = machine.offset(message.group(), RetryQueues.stored(message.group(), message.queue()))
@@ -113,14 +113,13 @@ public final class AckHandler implements Feature {
                 ? null
                 : Response.refuse(
                         ResponseCode.NO_MESSAGE,
-                        "the receipt handle is spent: message " + message.queueOffset() + " of " + message.queue()
-                                + " was given to another consumer, or to none");
+                        "the receipt handle is no longer valid: message " + message.queueOffset() + " of " + message.queue() + " was delivered to another consumer, or was never delivered");
     }
 
     private void gather(List<GroupOffset> messages, Waiting request) {
         if (!parts.pending().hasRoom(0)) {
             request.exchange.refuse(
-                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes wait to become safe; try again");
+                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
             return;
         }
         if (waiting.isEmpty()) context.lane().defer(this::write);
@@ -162,7 +161,7 @@ public final class AckHandler implements Feature {
         var delivery = machine.state().deliveries(change.group(), queue).of(change.queueOffset());
         if (fault != null) exchange.answer(fault);
         else if (delivery == null)
-            exchange.refuse(ResponseCode.NO_MESSAGE, "the message is acknowledged: its time cannot be changed");
+            exchange.refuse(ResponseCode.NO_MESSAGE, "the message is already acknowledged: its invisible time cannot be changed");
         else if (change.invisibleMillis() < 0 || change.invisibleMillis() > PopRules.MOST_INVISIBLE_MILLIS)
             exchange.refuse(ResponseCode.INVALID_PARAMETER, PopRules.invisibleTimeFault(change.invisibleMillis()));
         else store(change, message, delivery, exchange);

@@ -26,12 +26,13 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Popped messages that nobody will pop again: those that failed as often as their group allows go to its dead letters,
-/// those of a group that pulls now to its retries. Then their delivery ends.
+/// Ends the deliveries of messages that will not be popped again: those that have used up their group's retries are
+/// dead-lettered, and those of a group that has switched to pulling go to its retry topic.
 ///
-/// Owned by the shard's lane. The copy is stored the way a consumer sends a message back. If the leader dies between
-/// the two steps the next one stores it once more: a message may come twice, and is never missing. One turn of the lane
-/// copies one message. A message that finds no room here stays due, and a later pop or pull brings it again.
+/// Owned by the shard's lane. The copy is stored as if a consumer had sent the message back, and then the delivery
+/// ends. If the leader fails between the two steps, the next one stores the copy again: a message may be duplicated,
+/// but is never lost. One turn of the lane copies one message. A message for which there is no capacity here stays due,
+/// and a later pop or pull submits it again.
 final class DeadDeliveries {
     private static final Logger logger = LoggerFactory.getLogger(DeadDeliveries.class);
     /// As a delay level: to the dead letters at once.
@@ -154,7 +155,7 @@ final class DeadDeliveries {
             return;
         }
         sentBack.remove(message); // The next pop tries again.
-        logger.warn("a popped message that failed cannot be sent back yet: {} answer={}", message, result.remark());
+        logger.warn("a failed popped message cannot be sent back yet: {} answer={}", message, result.remark());
     }
 
     private void end(GroupOffset message) {

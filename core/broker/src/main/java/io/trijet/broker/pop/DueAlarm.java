@@ -5,7 +5,7 @@ import io.trijet.environment.Lane;
 import io.trijet.shard.ShardContext;
 import org.jspecify.annotations.Nullable;
 
-/// One timer for many times: rings at the earliest that it was told since it last rang. Owned by the shard's lane.
+/// One timer for many deadlines: fires at the earliest one set since it last fired. Owned by the shard's lane.
 final class DueAlarm {
     private final ShardContext context;
     private final Runnable ring;

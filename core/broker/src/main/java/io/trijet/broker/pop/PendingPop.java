@@ -7,9 +7,9 @@ import io.trijet.shard.request.Exchange;
 import io.trijet.shard.state.AccessTable;
 import java.util.Optional;
 
-/// One pop from its arrival to its answer. `access` are the users and policies by which its sender may ask.
-/// It waits for messages until `deadlineNanos`, and may search at least until `earliestEndNanos`.
-/// `onlyTells`: the consumer wants to know whether there is something to pop, and gets nothing yet.
+/// One pop request from its arrival to its response. `access` are the users and policies under which its sender was
+/// authorized. It waits for messages until `deadlineNanos`, and may search at least until `earliestEndNanos`. With
+/// `onlyTells`, the consumer only asks whether there is something to pop and receives no messages.
 record PendingPop(
         Request.Pop request,
         Optional<SqlFilter> filter,

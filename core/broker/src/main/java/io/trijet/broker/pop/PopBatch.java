@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 
-/// Messages that one pop gets, the change of state that says so, and the answer.
+/// The messages that one pop receives, the state change that records their delivery, and the response.
 final class PopBatch {
     /// Limits for one answer.
     record Room(int messages, int bytes) {}

@@ -28,12 +28,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Handles pops: gives each consumer messages that no other one of its group has, or lets it wait for some. Whoever
-/// only asks whether there are any waits in the same way.
+/// Handles pops: gives each consumer messages that no other member of its group holds, or lets it wait for some. A
+/// request that only asks whether messages are available waits in the same way.
 ///
-/// Owned by the shard's lane. Only the leader serves: what it gives out is in its state at once, and is answered once
-/// that is safe. Those who wait are served in the order in which they came, when messages arrive and when the time of
-/// popped ones is over.
+/// Owned by the shard's lane. Only the leader serves pops: a delivery enters its state immediately, and the response is
+/// sent once it is safe. Waiting pops are served in arrival order, when new messages arrive and when the invisible time
+/// of popped ones expires.
 public final class PopHandler implements Feature {
     /// A search may take this long even if the pop does not want to wait for messages.
     private static final long MIN_SEARCH_NANOS = Duration.ofMillis(250).toNanos();
@@ -89,7 +89,7 @@ public final class PopHandler implements Feature {
         parts.gauges().set(BrokerMetric.POPPED_INVISIBLE, context.number(), count);
     }
 
-    /// Whoever waits here asks the leader.
+    /// Sends the waiting pops on to the leader.
     private void sendOn() {
         for (var pop : waiting.takeAll()) pop.exchange().askAgain();
     }
@@ -227,9 +227,7 @@ public final class PopHandler implements Feature {
                 pop.exchange()
                         .refuse(
                                 ResponseCode.SYSTEM_BUSY,
-                                "where group " + pop.request().group() + " starts in topic "
-                                        + pop.request().topic()
-                                        + " depends on a broker name that does not answer; try again");
+                                "the start offset of group " + pop.request().group() + " in topic " + pop.request().topic() + " depends on a broker name that is not responding; try again");
         });
     }
 
@@ -255,7 +253,7 @@ public final class PopHandler implements Feature {
                     ResponseCode.SERVICE_NOT_AVAILABLE, parts.leadership().refusal());
         if (!parts.pending().hasRoom(0))
             return Response.refuse(
-                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes wait to become safe; try again");
+                    ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
         var request = pop.request();
         var group = request.group();
         var topic = parts.topics().find(request.topic());
@@ -272,12 +270,11 @@ public final class PopHandler implements Feature {
         for (var each : machine.state().deliveriesOf(group).values()) given += each.messageCount();
         return given < most
                 ? Optional.empty()
-                : Optional.of("group " + group + " has " + given + " messages that it did not acknowledge:"
-                        + " max-invisible-per-group = " + most);
+                : Optional.of("group " + group + " has " + given + " unacknowledged messages: max-invisible-per-group = " + most);
     }
 
     private static AppendListener whenStored(Exchange exchange, Runnable then) {
-        return outcome -> exchange.endStored(outcome, "leadership was lost while messages were popped", then);
+        return outcome -> exchange.endStored(outcome, "leadership was lost while messages were being popped", then);
     }
 
     private void refuseAsFollower(Exchange exchange) {
@@ -301,7 +298,7 @@ public final class PopHandler implements Feature {
     private void tooMany(PendingPop pop) {
         context.meter().add(BrokerMetric.PULLS_TOO_MANY, 1);
         if (pop.onlyTells()) answer(pop, false, true);
-        else pop.exchange().refuse(ResponseCode.POLLING_FULL, "too many consumers wait here: max-waiting-pulls");
+        else pop.exchange().refuse(ResponseCode.POLLING_FULL, "too many consumers are waiting on this node: max-waiting-pulls");
     }
 
     private void nothing(PendingPop pop) {

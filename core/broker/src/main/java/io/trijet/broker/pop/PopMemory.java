@@ -5,8 +5,8 @@ import io.trijet.environment.Lane;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
-/// Bounds the copies of messages that pops hold until their record is safe. Above the bound further pops are deferred,
-/// and continue in order as the answers leave. Owned by the shard's lane.
+/// Bounds the memory for the message copies that pops hold until their record is safe. Above the bound, further pops
+/// are deferred; they resume in order as responses are sent. Owned by the shard's lane.
 final class PopMemory {
     /// A group commit of this size is efficient already.
     static final long MAX_BYTES = 8 << 20;

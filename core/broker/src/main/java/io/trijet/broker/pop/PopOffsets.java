@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// The offsets of popping groups: where they start in a queue, and where they continue. Owned by the shard's lane.
+/// The offsets of POP consumer groups: where they start in a queue, and where they continue. Owned by the shard's lane.
 final class PopOffsets {
     private final PopParts parts;
     private final StateMachine machine;

@@ -18,7 +18,7 @@ import java.util.List;
 
 /// Reads the messages of a queue for pops, within a step's budget. Owned by the shard's lane.
 ///
-/// Reading stops at a message that is damaged or still in the archive. The messages behind it wait too, or it would
+/// Reading stops at a message that is corrupt or still in the archive. The messages after it must wait too, or it would
 /// never be popped.
 final class PopReader {
     /// Chooses and receives messages, in the order of their offsets.

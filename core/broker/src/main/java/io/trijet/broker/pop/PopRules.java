@@ -19,7 +19,8 @@ final class PopRules {
     static final long MOST_INVISIBLE_MILLIS = Duration.ofHours(12).toMillis();
     /// An ordered pop's attempt id is stored with each of its deliveries. Clients send a UUID.
     static final int MAX_ATTEMPT_ID_CHARACTERS = 128;
-    /// Leaders that are more apart in time do not go by the same clock: one had not heard yet what the others' show.
+    /// Leaders whose times differ by more than this do not follow the same clock: one had not yet received the
+    /// others' clock readings.
     private static final long APART_MILLIS = Duration.ofMinutes(1).toMillis();
 
     sealed interface Admission {
@@ -52,11 +53,11 @@ final class PopRules {
             return new Admission.Refused(
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + pop.group());
         if (!group.consumeEnabled())
-            return new Admission.Refused(ResponseCode.NO_PERMISSION, "consuming is disabled for group " + pop.group());
+            return new Admission.Refused(ResponseCode.NO_PERMISSION, "consumption is disabled for group " + pop.group());
         if (topic == null)
             return new Admission.Refused(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + pop.topic());
         if (!Permission.isReadable(topic.permission()))
-            return new Admission.Refused(ResponseCode.NO_PERMISSION, "topic " + pop.topic() + " may not be read");
+            return new Admission.Refused(ResponseCode.NO_PERMISSION, "topic " + pop.topic() + " is not readable");
         if (pop.queueId() >= topic.readQueues())
             return new Admission.Refused(
                     ResponseCode.INVALID_PARAMETER,
@@ -67,7 +68,7 @@ final class PopRules {
         if (pop.attemptId().length() > MAX_ATTEMPT_ID_CHARACTERS)
             return new Admission.Refused(
                     ResponseCode.INVALID_PARAMETER,
-                    "the attempt id has " + pop.attemptId().length() + " characters, and may have "
+                    "the attempt id has " + pop.attemptId().length() + " characters; the maximum is "
                             + MAX_ATTEMPT_ID_CHARACTERS);
         return null;
     }

@@ -4,8 +4,8 @@ package io.trijet.broker.pop;
 /// The position of one pop's search in the queues of its topic, kept from one step to the next. Owned by the shard's
 /// lane.
 ///
-/// The search visits the queues in a circle, so a backlog in one does not hide the messages of another. It is over when
-/// a whole round has found nothing more to look at.
+/// The search visits the queues round-robin, so a backlog in one does not starve another. It ends when a full round
+/// finds nothing more to examine.
 final class PopSearch {
     /// The result of one step.
     sealed interface Outcome {

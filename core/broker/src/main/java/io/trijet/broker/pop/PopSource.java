@@ -12,11 +12,12 @@ import io.trijet.shard.state.StateMachine;
 import io.trijet.storage.index.ConsumeQueues;
 import io.trijet.storage.index.QueueKey;
 
-/// Runs the steps of a pop's search. In each queue it takes first the messages whose invisible time is over, then new
-/// ones.
+/// Runs the steps of a pop's search. In each queue it first takes the messages whose invisible time has expired, then
+/// new ones.
 ///
-/// Owned by the shard's lane. Each pop begins with another queue, so that none is left behind. A step that finds
-/// messages ends the search, so no batch outlives its step; what a step has skipped is in the group's offsets.
+/// Owned by the shard's lane. Each pop starts at a different queue, so that none is starved. A step that finds messages
+/// ends the search, so no batch outlives its step; the messages that a step skipped are reflected in the group's
+/// offsets.
 final class PopSource {
     private final ShardContext context;
     private final PopParts parts;

@@ -9,8 +9,8 @@ import io.trijet.storage.index.QueueKey;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
-/// A message that a pop gives out for the `attempt`-th time: a copy of its stored bytes, which tell consumers how
-/// often it was tried before.
+/// A message that a pop delivers for the `attempt`-th time: a copy of its stored bytes, which carries the number of
+/// earlier attempts to the consumer.
 record PoppedMessage(QueueKey queue, long queueOffset, int attempt, MemorySegment bytes) {
     static PoppedMessage copyOf(QueueKey queue, long queueOffset, int attempt, MemorySegment stored) {
         var copy = RetryQueues.isAlias(queue)

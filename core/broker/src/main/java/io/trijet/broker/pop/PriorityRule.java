@@ -9,7 +9,7 @@ import io.trijet.shard.state.QueueDeliveries;
 import java.util.Collection;
 import java.util.random.RandomGenerator;
 
-/// Decides in which order a pop visits the queues of a topic whose queues stand for priorities (RocketMQ:
+/// Decides the order in which a pop visits the queues of a topic whose queues represent priorities (RocketMQ:
 /// `PopMessageProcessor`, `priority.factor`). Pure.
 final class PriorityRule {
     /// A message that comes again waits behind new ones, but no longer than this.

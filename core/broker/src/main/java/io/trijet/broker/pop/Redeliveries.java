@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// Adds the messages of one queue whose invisible time is over to a pop's batch. The pop's filter does not apply: the
-/// group has accepted them before. Owned by the shard's lane.
+/// Adds the messages of one queue whose invisible time has expired to a pop's batch. The pop's filter does not apply,
+/// because the group has already accepted them. Owned by the shard's lane.
 final class Redeliveries {
     /// Deliveries of one queue that one step looks at.
     private static final int MAX_DELIVERIES = 64;

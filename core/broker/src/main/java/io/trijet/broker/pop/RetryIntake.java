@@ -27,8 +27,9 @@ import java.util.function.Consumer;
 /// when the group pulled.
 ///
 /// Owned by the shard's lane. One record advances the group's offset in a retry queue and turns the messages that it
-/// passes into deliveries that are untried and due, each under the alias in its original topic (`RetryQueues`). So a
-/// message is never passed without being owed to a consumer, and one for a topic that nobody pops holds up no other.
+/// passes into deliveries that are due and have no attempts, each under the alias in its original topic
+/// (`RetryQueues`). So the offset never passes a message that is not scheduled for delivery, and a message for a topic
+/// that no consumer pops does not block others.
 final class RetryIntake {
     private final PopParts parts;
     private final PopOffsets offsets;

@@ -3,8 +3,8 @@ package io.trijet.broker.pop;
 
 /// The work that one step of a pop's search may do before it yields the lane, over all queues together.
 ///
-/// The work that exhausts the budget is finished, so every step makes progress. What fits the answer comes on top:
-/// a pop without a filter fills its answer in one step.
+/// The unit of work that exhausts the budget is completed, so every step makes progress. The capacity of the response
+/// is added to the budget, so a pop without a filter fills its response in one step.
 final class StepBudget {
     /// Queues, deliveries and messages that a step looks at.
     static final int ITEMS = 256;

@@ -20,11 +20,11 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 
-/// The pops that are not answered yet: those that wait for messages, and those that wait for the next step of their
+/// The pops that have no response yet: those that wait for messages, and those that wait for the next step of their
 /// search.
 ///
-/// Owned by the shard's lane. However many there are, one turn of the lane runs one step of one search, and a few
-/// pops that were woken. Both kinds are bounded like waiting pulls, and end at their deadline or with their connection.
+/// Owned by the shard's lane. However many there are, one turn of the lane runs one step of one search and a few woken
+/// pops. Both kinds are bounded like waiting pulls, and end at their deadline or when their connection closes.
 final class WaitingPops {
     /// What is due and could not be given out is looked at again after this time.
     private static final long SHORTEST_PAUSE_MILLIS = 20;

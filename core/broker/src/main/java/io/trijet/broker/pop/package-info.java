@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/// POP: consumers take messages from any queue and acknowledge each one, and the broker keeps account.
+/// POP: consumers take messages from any queue and acknowledge each one, and the broker tracks the deliveries.
 ///
-/// Start with `PopHandler`, which serves pops and lets them wait. `PopSource` searches in bounded steps, `WaitingPops`
-/// schedules them, `PopBatch` gathers what one gets, `AckHandler` hears what became of it.
-/// What was given out is broker state (`shard.state.Delivery`):
-/// nothing is answered before it is safe, so whoever leads next knows it, too.
+/// Start with `PopHandler`, which serves pops and holds long polls. `PopSource` searches in bounded steps,
+/// `WaitingPops` schedules them, `PopBatch` collects a pop's messages, and `AckHandler` receives their
+/// acknowledgements. Deliveries are broker state (`shard.state.Delivery`): no response is sent before they are safe, so
+/// the next leader knows them too.
 @NullMarked
 package io.trijet.broker.pop;
 

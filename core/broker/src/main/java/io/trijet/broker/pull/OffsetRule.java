@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.pull;
 
-/// Decides how a pull is answered by where its offset lies in the queue. Pure.
+/// Decides the response to a pull from where its offset lies in the queue. Pure.
 final class OffsetRule {
     /// The messages of one queue that a node may serve: `[min, visible)`; `next` is the offset the next message
     /// gets, which is past `visible` while messages are not safe yet.

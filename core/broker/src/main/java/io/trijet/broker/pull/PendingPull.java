@@ -12,7 +12,7 @@ import io.trijet.storage.index.QueueKey;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One pull request from its arrival to its answer. Owned by the shard's lane.
+/// One pull request from its arrival to its response. Owned by the shard's lane.
 final class PendingPull {
     final Request.Pull pull;
     final QueueKey queue;
@@ -85,8 +85,8 @@ final class PendingPull {
         return rules.filter().isPresent() && scanFrom - pull.queueOffset() < mostScanned;
     }
 
-    /// The consumer's routes name this node as the leader: only then does the official client tell its
-    /// progress with a pull.
+    /// Whether the consumer's routes name this node as the leader: only then does the official client commit its
+    /// offset with a pull.
     boolean hasRouteToLeader() {
         return PullSysFlag.has(pull.sysFlag(), PullSysFlag.COMMIT_OFFSET);
     }

@@ -36,13 +36,13 @@ sealed interface PullAdmission {
                     ResponseCode.SUBSCRIPTION_GROUP_NOT_EXIST, "subscription group does not exist: " + pull.group());
         }
         if (!known.group.consumeEnabled()) {
-            return new Refused(ResponseCode.NO_PERMISSION, "consuming is disabled for group " + pull.group());
+            return new Refused(ResponseCode.NO_PERMISSION, "consumption is disabled for group " + pull.group());
         }
         if (known.topic == null) {
             return new Refused(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + pull.topic());
         }
         if (!Permission.isReadable(known.topic.permission())) {
-            return new Refused(ResponseCode.NO_PERMISSION, "topic " + pull.topic() + " may not be read");
+            return new Refused(ResponseCode.NO_PERMISSION, "topic " + pull.topic() + " is not readable");
         }
         if (pull.queueId() < 0 || pull.queueId() >= known.topic.readQueues()) {
             return new Refused(
@@ -71,17 +71,16 @@ sealed interface PullAdmission {
         if (known.membership == null || known.subscription == null) {
             return new Refused(
                     ResponseCode.SUBSCRIPTION_NOT_EXIST,
-                    "no heartbeat has said that group " + pull.group() + " subscribes to topic " + pull.topic());
+                    "no heartbeat has registered a subscription of group " + pull.group() + " to topic " + pull.topic());
         }
         boolean broadcast = known.membership.model() == MessageModel.BROADCASTING;
         if (broadcast && known.group != null && !known.group.broadcastEnabled()) {
-            return new Refused(ResponseCode.NO_PERMISSION, "group " + pull.group() + " may not consume by broadcast");
+            return new Refused(ResponseCode.NO_PERMISSION, "broadcast consumption is disabled for group " + pull.group());
         }
         if (known.subscription.version() < pull.subscriptionVersion()) {
             return new Refused(
                     ResponseCode.SUBSCRIPTION_NOT_LATEST,
-                    "the heartbeat with version " + pull.subscriptionVersion()
-                            + " of the subscription has not come yet, " + known.subscription.version() + " is known");
+                    "the heartbeat with subscription version " + pull.subscriptionVersion() + " has not arrived yet; the known version is " + known.subscription.version());
         }
         return filtered(known.subscription, ResponseCode.FILTER_DATA_NOT_EXIST);
     }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Answers pulls with stored bytes, checked against their records' checksums, or with the offset at which to
+/// Responds to pulls with stored bytes, verified against their records' checksums, or with the offset at which to
 /// continue. Owned by the shard's lane.
 final class PullAnswers {
     /// Entries taken from the index in one go.
@@ -32,7 +32,7 @@ final class PullAnswers {
         ANSWERED,
         /// Everything looked at is of no interest to the consumer; `PendingPull.scanFrom` has moved.
         NONE_MATCHED,
-        /// The message is in the archive: `archived` tells whether it is on its way here.
+        /// The message is in the archive: `archived` says whether it is being fetched.
         ARCHIVED,
         /// The message is here, and its bytes or its place in the index are damaged.
         UNREADABLE
@@ -137,7 +137,7 @@ final class PullAnswers {
         pulling.exchange.answer(response(
                 pulling,
                 ResponseCode.PULL_OFFSET_MOVED,
-                "offset " + pulling.pull.queueOffset() + " is moved to " + offset,
+                "offset " + pulling.pull.queueOffset() + " was moved to " + offset,
                 offset,
                 ReplicaAdvice.LEADER));
     }

@@ -41,13 +41,12 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Handles pull requests: answers them with stored messages, or lets them wait until there are some (long
-/// polling).
+/// Handles pull requests: returns stored messages, or holds the request until there are some (long polling).
 ///
-/// Owned by the shard's lane. Serves on the leader and on followers, strictly below the node's safe end: what
-/// the consume queues hold. A pull that waits is looked at again when a message arrives in its queue, in the
-/// pass in which it became safe; that none of the new messages matched does not end its wait, and that its
-/// group wants others now, or may not read them any more, does.
+/// Owned by the shard's lane. Serves on the leader and on followers, strictly below the node's safe end, which is what
+/// the consume queues hold. A waiting pull is re-evaluated when a message arrives in its queue, in the same pass in
+/// which the message became safe. It keeps waiting if no new message matches; it stops waiting if its group's
+/// subscription has changed or its read permission was revoked.
 public final class PullHandler implements Feature {
     /// Deadlines are rounded up to this, so that many pulls share one timer.
     private static final long TICK_NANOS = 10_000_000L;
@@ -67,8 +66,8 @@ public final class PullHandler implements Feature {
             Replication replication,
             TrafficCounters traffic) {}
 
-    /// Parts of the shard that know the consumers, decide whether they may pull, and keep their progress.
-    /// `whenAllPulled` hears of groups that wait at a queue's end.
+    /// The parts of the shard that track the consumers, decide whether they may pull, and store their progress.
+    /// `whenAllPulled` is notified of groups that wait at the end of a queue.
     public record Consumers(
             AccessControl access,
             BrokerTopics topics,
@@ -156,7 +155,7 @@ public final class PullHandler implements Feature {
 
     private void pull(Request.Pull pull, Exchange exchange) {
         boolean isUnknown = memberships.subscriptions(pull.group()).get(pull.topic()) == null;
-        // Progress that waited may be older than what was committed meanwhile; the next pull tells it again.
+        // An offset that had to wait may be older than one committed meanwhile; the next pull commits it again.
         if (isUnknown && peers.areMissing()) peers.whenKnown(exchange, () -> judge(pull.withoutProgress(), exchange));
         else judge(pull, exchange);
     }
@@ -234,8 +233,8 @@ public final class PullHandler implements Feature {
         return Math.ceilDiv(clock.nanos() + nanos, TICK_NANOS) * TICK_NANOS;
     }
 
-    /// `first`: the consumer has just asked; it is told at once that nothing matched, so that it can commit its
-    /// progress.
+    /// With `first`, the request has just arrived: if nothing matches, the consumer is notified immediately so that
+    /// it can commit its progress.
     private void serve(PendingPull pulling, boolean first) {
         var reset = offsets.takeReset(pulling.pull.group(), pulling.queue);
         if (reset.isPresent()) {
@@ -276,14 +275,15 @@ public final class PullHandler implements Feature {
         }
     }
 
-    /// As for a message that has yet to come; but whoever cannot get it is told why.
+    /// Waits as for a message that has not arrived yet, but returns the reason if the message cannot be fetched.
     private void awaitArchive(PendingPull pulling) {
         var why = answers.archived();
         if (why.isOnItsWay()) park(pulling, Math.max(later(DETOUR_NANOS), pulling.deadlineNanos));
         else pulling.exchange.refuse(ResponseCode.SYSTEM_ERROR, String.valueOf(why.getMessage()));
     }
 
-    /// Whoever came for the leader does not wait long once another node leads: this log may stand still.
+    /// A pull that was meant for the leader waits only briefly once another node is the leader, because this log
+    /// may have stalled.
     private void await(PendingPull pulling) {
         whenAllPulled.accept(pulling.pull.group(), pulling.queue);
         pulling.elsewhere = pulling.isForLeader() && !queues.isLeading();
@@ -308,10 +308,7 @@ public final class PullHandler implements Feature {
             meter.add(BrokerMetric.PULLS_TOO_MANY, 1);
             pulling.exchange.refuse(
                     ResponseCode.POLLING_FULL,
-                    "too many pulls wait here: max-waiting-pulls = " + limits.count(Limit.MAX_WAITING_PULLS)
-                            + ", max-waiting-pulls-per-connection = "
-                            + limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION)
-                            + ", max-waiting-pull-bytes = " + limits.get(Limit.MAX_WAITING_PULL_BYTES));
+                    "too many pulls are waiting on this node: max-waiting-pulls = " + limits.count(Limit.MAX_WAITING_PULLS) + ", max-waiting-pulls-per-connection = " + limits.count(Limit.MAX_WAITING_PULLS_PER_CONNECTION) + ", max-waiting-pull-bytes = " + limits.get(Limit.MAX_WAITING_PULL_BYTES));
         }
     }
 

@@ -13,9 +13,9 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The queues as consumers may see them: what is safe.
+/// The queues as consumers may see them: only the safe messages.
 ///
-/// Owned by the shard's lane. Tells `whenMore` of each queue that has more to see.
+/// Owned by the shard's lane. Notifies `whenMore` of each queue that has new visible messages.
 final class PullableQueues implements QueueListener {
     private final ConsumeQueues index;
     private final MessageWriter writer;

@@ -13,15 +13,14 @@ import io.trijet.shard.config.NodeConfig;
 import java.util.List;
 import java.util.Optional;
 
-/// Chooses the replica that a consumer should ask next (`suggestWhichBrokerId`: 0 is the leader, else a node's
-/// number + 1).
+/// Chooses the replica that a consumer should pull from next (`suggestWhichBrokerId`: 0 is the leader, otherwise a
+/// node's number + 1).
 ///
-/// A leader keeps its consumers while they read what was just written. One that reads far behind the end, out
-/// of bytes that have left memory, is sent to a follower in sync; the follower sends it back when it has come
-/// near the end.
+/// A leader keeps its consumers while they read recent messages. A consumer far behind the end, whose data is no longer
+/// in memory, is redirected to an in-sync follower; the follower redirects it back once it is near the end.
 ///
-/// A consumer asks for new routes every 30 s only. Until then 0 is to it whoever led before. It is sent to the
-/// next leader by that node's own number, and stays there while the former one has nothing to give.
+/// A consumer refreshes its routes only every 30 s, and until then id 0 means the previous leader to it. So it is
+/// redirected to the new leader by that node's own id, and stays there while the previous leader cannot serve it.
 ///
 /// Owned by the shard's lane.
 final class ReplicaAdvice {
@@ -80,7 +79,7 @@ final class ReplicaAdvice {
         };
     }
 
-    /// Nobody leads yet: whoever is elected will be reached from there.
+    /// There is no leader yet: whichever node is elected can be reached from the one returned.
     private long another() {
         return replication.view().replicas().stream()
                 .filter(replica -> !replica.node().equals(config.self()) && replica.state() == MemberHealth.State.ALIVE)
@@ -89,7 +88,8 @@ final class ReplicaAdvice {
                 .orElse(ownId());
     }
 
-    /// This node leads. Whoever did not come for the leader may have come by its number, out of old routes.
+    /// This node is the leader. A pull that was not meant for the leader may have come by this node's own id, from
+    /// stale routes.
     private long here(PendingPull pulling) {
         boolean mayBeOld = formerLeader.isPresent()
                 && !pulling.hasRouteToLeader()

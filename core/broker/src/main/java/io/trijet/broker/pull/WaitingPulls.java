@@ -11,12 +11,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Requests for messages that wait where there are none (long polling) until a message arrives, their deadline
-/// passes or their connection ends. `K` is where: a queue for pulls, a group's topic for pops.
+/// Long polls: requests for messages that wait until a message arrives, their deadline passes or their connection
+/// closes. `K` is what they wait on: a queue for pulls, a group's topic for pops.
 ///
-/// Owned by the shard's lane. Bounded in number, in number per connection and in bytes; the one who finds it
-/// full is told so and asks again later. Every operation costs O(log n) per pull it touches, never a walk over
-/// all.
+/// Owned by the shard's lane. Bounded in number, in number per connection and in bytes; a request over a limit is
+/// rejected, and its client retries later. Every operation costs O(log n) per pull it touches and never scans all
+/// pulls.
 public final class WaitingPulls<K, P> {
     /// Limits for the pulls that wait at once; `bytes` is the sum of what each says it holds.
     public record Limits(int count, int perConnection, long bytes) {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Pulls: a request is checked, placed in its queue, and answered with stored bytes, or waits there for a message.
+/// Pulls: a request is validated, located in its queue, and answered with stored bytes, or waits there for a message.
 ///
-/// Start with `PullHandler`. `PullAdmission` says whether a pull may be served, `OffsetRule` what its offset means,
-/// `PullScan` what it is given; `PullAnswers` takes the bytes from the log, `WaitingPulls` holds the long
-/// polls and `ReplicaAdvice` sends a consumer to another replica. `PullableQueues` is what consumers may see:
-/// below the safe end. Followers serve too; only a leader may say that an offset is wrong.
+/// Start with `PullHandler`. `PullAdmission` decides whether a pull may be served, `OffsetRule` what its offset means,
+/// and `PullScan` which messages it receives; `PullAnswers` reads the bytes from the log, `WaitingPulls` holds the long
+/// polls, and `ReplicaAdvice` redirects a consumer to another replica. `PullableQueues` is what consumers may see:
+/// everything below the safe end. Followers also serve pulls, but only a leader may declare an offset invalid.
 @NullMarked
 package io.trijet.broker.pull;
 

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 
 /// Requests that wait until their shard has a leader, or until its term is safe, in order of arrival.
 ///
-/// Owned by the shard's lane. One whose time is over, or whose client went away, is never served: its
-/// connection is closed, and nothing else is said.
+/// Owned by the shard's lane. A request that has timed out, or whose client has gone, is never served: its connection
+/// is closed without a response.
 public final class PendingRequests {
     /// A request that waits, with bytes of its own.
     private static final class Parked {
@@ -49,7 +49,7 @@ public final class PendingRequests {
         return park(own, deadlineNanos, PendingRequests::close);
     }
 
-    /// The same, but `whenOver` is told of it instead of closing its connection.
+    /// The same, but passes an expired request to `whenOver` instead of closing its connection.
     public boolean park(ArrivedRequest own, long deadlineNanos, Consumer<ArrivedRequest> whenOver) {
         if (deadlineNanos - clock.nanos() <= 0) {
             whenOver.accept(own);
@@ -66,7 +66,7 @@ public final class PendingRequests {
         return true;
     }
 
-    /// Takes out all, in the order they came: they can be served, or handed over.
+    /// Removes all requests in arrival order, to be served or forwarded.
     public List<ArrivedRequest> takeAll() {
         var all = List.copyOf(parked);
         for (var one : all) remove(one);

@@ -34,8 +34,8 @@ import java.util.function.Consumer;
 /// Processes the requests for this shard: handles them here, forwards them to the leader, or lets them wait
 /// for one.
 ///
-/// Owned by the shard's lane. Until the shard may serve, requests that any replica could answer are turned
-/// away by closing their connection: clients go elsewhere at once.
+/// Owned by the shard's lane. Until the shard is ready, requests that any replica could serve are rejected by closing
+/// their connection, so clients move to another node immediately.
 public final class RequestProcessor {
     /// Destinations of a request that is not served here: a leader that can be reached,
     /// or the room of those that wait for one.
@@ -139,7 +139,7 @@ public final class RequestProcessor {
         return elsewhere.forwarder.oneWayRequests().adopt(request);
     }
 
-    /// A leader that is to give up its copy leads until the new voters have theirs, which may take hours.
+    /// A leader that is to give up its replica stays leader until the new voters have theirs, which may take hours.
     private boolean keepsMessages() {
         return leadership.isHere()
                 || context.config()
@@ -173,21 +173,21 @@ public final class RequestProcessor {
         return leadership.isHere() && isServing.getAsBoolean();
     }
 
-    /// Nothing of it was done. A client whose node leaves is told to go elsewhere while it is still there: a
-    /// connection that is closed takes the calls with it that wait for their answers.
+    /// The request has had no effect. If the node is shutting down, the client is redirected while the node is
+    /// still up, because closing the connection would fail its other pending calls.
     private void turnAway(ArrivedRequest request) {
         boolean isTold = isLeaving && !request.isForwarded() && request.format().knowsGoAway();
         if (isTold) {
             meter.add(BrokerMetric.CLIENTS_SENT_AWAY, 1);
-            request.refuse(ResponseCode.GO_AWAY, "the node is leaving; ask another one");
+            request.refuse(ResponseCode.GO_AWAY, "the node is shutting down; use another node");
         } else {
             meter.add(BrokerMetric.REQUESTS_TOO_EARLY, 1);
-            request.giveBack(isLeaving ? "the node is leaving" : "the node is not ready to serve");
+            request.giveBack(isLeaving ? "the node is shutting down" : "the node is not ready to serve");
         }
     }
 
-    /// Only the leader may answer, and it is not here, or not yet: hands the request over, or waits. Where
-    /// nobody elects a leader the handlers say that an operator must.
+    /// Only the leader may respond, and this node is not the leader, or not yet: forwards the request, or parks it.
+    /// In modes without elections, the handlers respond that an operator must promote a node.
     private void serveElsewhere(ArrivedRequest request) {
         var leader = leadership.leader();
         boolean isLost = context.config().electsLeaders() && leader.isPresent() && isDown(leader.get());
@@ -195,9 +195,9 @@ public final class RequestProcessor {
                 && !isLost
                 && !leader.get().equals(context.config().self());
         if (isRemote && request.isForwarded()) {
-            // Who handed it over believes otherwise, and soon knows better, or this node does: a third hop
-            // would not end it.
-            request.giveBack("node " + context.config().self() + " does not lead " + context.name());
+            // The forwarding node and this one disagree about the leader, and one of them will soon be
+            // updated; a third hop would not resolve that.
+            request.giveBack("node " + context.config().self() + " is not the leader of " + context.name());
         } else if (isRemote) {
             elsewhere.forwarder.forward(request, context.number(), leader.orElseThrow());
         } else {
@@ -208,7 +208,7 @@ public final class RequestProcessor {
     private void serveWithoutLeader(ArrivedRequest request) {
         boolean isElected = context.config().electsLeaders();
         if (isElected && request.command().by() == By.PRESENT_LEADER)
-            request.refuse(ResponseCode.SYSTEM_ERROR, "nobody leads here just now: tell it again in a moment");
+            request.refuse(ResponseCode.SYSTEM_ERROR, "there is currently no leader: retry shortly");
         else if (isElected && (!isLeaving || awaitsSuccessor(request))) park(request);
         else if (isServing.getAsBoolean()) serveHere(request);
         else turnAway(request);
@@ -219,8 +219,8 @@ public final class RequestProcessor {
         return OneWayRequests.isAdopted(request) && context.config().members().size() > 1;
     }
 
-    /// A client's request could not be handed over, and nothing of it left this node: it may still be served,
-    /// here or by the next leader.
+    /// A client's request could not be forwarded, and none of it left this node: it may still be served, here or by
+    /// the next leader.
     public void unsent(ArrivedRequest returned, NodeId unreached) {
         var own = returned.delayed();
         if (leadsAndServes()) serveHere(own);
@@ -228,13 +228,13 @@ public final class RequestProcessor {
         else serveElsewhere(own);
     }
 
-    /// A client's request was handed over to `by`, which does not lead: if that is news, it waits until this
-    /// node has heard it too. Where nobody elects it may take an operator's time, and the client asks
-    /// elsewhere.
+    /// A client's request was forwarded to `by`, which is not the leader. If this node did not know that, the
+    /// request waits until it learns of the change. In modes without elections that may take an operator's
+    /// intervention, so the client is sent elsewhere.
     public void givenBack(ArrivedRequest own, NodeId by) {
         boolean isBehind = leadership.leader().equals(Optional.of(by));
         if (isBehind && !context.config().electsLeaders())
-            own.connection().close("node " + by + " does not lead " + context.name());
+            own.connection().close("node " + by + " is not the leader of " + context.name());
         else unsent(own, by);
     }
 
@@ -267,12 +267,12 @@ public final class RequestProcessor {
         if (!parked && !request.isOneWay()) request.connection().close(elsewhere.parked.refusal());
     }
 
-    /// The member can be reached: what waits to be handed over to it goes on.
+    /// The member is reachable: resumes the requests that wait to be forwarded to it.
     public void reached(NodeId member) {
         if (leadership.leader().equals(Optional.of(member))) serveParked();
     }
 
-    /// The log is safe further than before: whoever waited for the beginning of the term goes on.
+    /// The safe end has advanced: resumes the requests that waited for the start of the term.
     public void progressed() {
         leadership.answerQuestions();
         if (pendingRequests.count() > 0 && leadsAndServes() && leadership.isTermSafe()) serveParked();

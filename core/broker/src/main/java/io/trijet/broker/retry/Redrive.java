@@ -14,7 +14,8 @@ import io.trijet.protocol.name.Names;
 public final class Redrive {
     private Redrive() {}
 
-    /// The fields of a `SEND_MESSAGE` whose body is that of the dead letter. `id` names the dead letter in the copy.
+    /// The fields of a `SEND_MESSAGE` whose body is that of the dead letter. `id` identifies the dead letter in the
+    /// copy.
     public static Fields fields(String group, String id, StoredMessage letter) {
         return Fields.builder()
                 .add("producerGroup", Names.OPERATOR_PRODUCER)
@@ -32,7 +33,7 @@ public final class Redrive {
                 .build();
     }
 
-    /// The copy is no dead letter, and does not wait.
+    /// The copy is not a dead letter and is not delayed.
     private static MessageProperties properties(String id, StoredMessage letter) {
         return letter.properties()
                 .edit()

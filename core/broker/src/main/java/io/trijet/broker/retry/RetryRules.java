@@ -9,8 +9,9 @@ import io.trijet.protocol.name.Names;
 import io.trijet.shard.timer.DelayRules;
 import java.util.OptionalInt;
 
-/// Makes of a message that a consumer sends back what the consumer could send itself: the same message with one more
-/// try, to the retry topic of its group (RocketMQ: `AbstractSendMessageProcessor.consumerSendMsgBack`). Pure.
+/// Converts a message that a consumer sends back into the send that the consumer could make itself: the same message
+/// with one more attempt, addressed to its group's retry topic (RocketMQ:
+/// `AbstractSendMessageProcessor.consumerSendMsgBack`). Pure.
 final class RetryRules {
     private RetryRules() {}
 

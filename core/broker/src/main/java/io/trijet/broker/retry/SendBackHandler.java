@@ -18,13 +18,14 @@ import io.trijet.shard.request.RequestHandlers;
 import io.trijet.shard.timer.Timers;
 import java.time.Duration;
 
-/// A consumer could not process a message: it goes to the group's retry topic when its delay is over, or to its dead
-/// letters at once. `SendHandler` decides and stores, as for what consumers send there themselves.
+/// Handles a message that a consumer could not process: it goes to the group's retry topic after its delay, or to the
+/// dead-letter topic immediately. `SendHandler` validates and stores it, as it does messages that consumers send there
+/// themselves.
 ///
 /// Owned by the shard's lane.
 ///
-/// Until an upgrade from version 0.1.0 is finished nothing may wait in the log, because that version would not
-/// deliver it. Then the consumer's request waits instead, for as long as that version holds a retry back.
+/// Until an upgrade from version 0.1.0 is finished, the log must hold no delayed message, because that version would
+/// not deliver it. The consumer's request is held instead, for as long as that version delays a retry.
 public final class SendBackHandler implements Feature {
     private static final long WAIT_NANOS = Duration.ofSeconds(1).toNanos();
     private static final int MAX_WAITING = 10_000;

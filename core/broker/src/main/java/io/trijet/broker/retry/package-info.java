@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Retries: a message whose consumer failed comes back later, or goes to the dead letters.
+/// Retries: a message that a consumer failed to process is redelivered later, or dead-lettered.
 ///
-/// Start with `SendBackHandler`. `RetryRules` makes a send to the group's retry topic of the message,
-/// and `send` decides and stores it like any other. It waits like any delayed message, longer each time.
+/// Start with `SendBackHandler`. `RetryRules` turns the message into a send to the group's retry topic, and `send`
+/// validates and stores it like any other. It waits like any delayed message, with a longer backoff each time.
 @NullMarked
 package io.trijet.broker.retry;
 

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Tells the other members at which addresses clients reach this node's shards and its gRPC port, and receives theirs.
+/// Advertises to the other members the client addresses of this node's shards and gRPC port, and receives theirs.
 ///
-/// Owned by the first shard's lane. Whoever is connected is told, and asked until it answers, and again when this node
-/// has got a shard. A member of an earlier version does not listen on this channel and never answers: it is asked a
-/// few times, and then taken to have one address for all shards.
+/// Owned by the first shard's lane. Each connected member is sent the addresses and queried for its own until it
+/// responds; this is repeated when this node gains a shard. A member of an earlier version does not listen on this
+/// channel and never responds: after a few attempts it is assumed to have one address for all shards.
 public final class AddressExchange implements Feature {
     /// No shard can have this name.
     static final String CHANNEL = "client addresses";

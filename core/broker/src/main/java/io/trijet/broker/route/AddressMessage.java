@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Message with the addresses at which clients reach a member's shards, in the order of their numbers.
-/// A question asks the receiver for the same.
+/// A message with the client addresses of a member's shards, ordered by shard number. A request also asks the receiver
+/// for its own.
 ///
-/// Text in UTF-8: `1` for a question or `0`, then a blank and `host:port` for each shard. From feature
-/// level 4 on, `grpc=host:port` follows if the member has a gRPC port.
+/// UTF-8 text: `1` for a request or `0`, then a space and `host:port` for each shard. From feature level 4 on,
+/// `grpc=host:port` follows if the member has a gRPC port.
 record AddressMessage(boolean isQuestion, List<Address> addresses, Optional<Address> grpc) {
     private static final String GRPC = "grpc=";
     private static final int LONGEST = 16_384;

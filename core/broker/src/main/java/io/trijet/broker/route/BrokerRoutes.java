@@ -23,10 +23,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 
-/// Builds topic routes from this node's view of the cluster: a shard's leader is id 0, the others their number
-/// + 1, and a node that is DOWN is left out, unless another member says that it leads. Broker names and queue
-/// counts are those of the topic: they never change with who is alive. With a public address that
-/// is the only one, also while there is no leader: any node takes a request, and lets it wait for one.
+/// Builds topic routes from this node's view of the cluster. A shard's leader has id 0 and every other node its number
+/// + 1; a node that is DOWN is omitted, unless another member reports it as the leader. Broker names and queue counts
+/// are those of the topic and never depend on which nodes are alive. If there is a public address, routes name only
+/// that, even while there is no leader: any node accepts a request and holds it until there is one.
 ///
 /// Owned by the first shard's lane.
 final class BrokerRoutes {

@@ -17,12 +17,12 @@ import io.trijet.shard.topic.FifoQueues;
 import java.util.List;
 import java.util.Set;
 
-/// Broker names whose routes have no write permission, so that producers use the others (205, 327). The broker
-/// itself goes on taking what comes. Brokers of other clusters that are registered here count, too. Keys of FIFO
-/// topics leave a closed broker name, and return when it is opened.
+/// The broker names whose routes have no write permission, so that producers use the others (205, 327). The broker
+/// itself still accepts whatever is sent to it. This also applies to registered brokers of other clusters. Keys of FIFO
+/// topics move away from a closed broker name, and return when it is reopened.
 ///
-/// Owned by the first shard's lane. Kept as key values, so that it holds on every node until it is taken back:
-/// in RocketMQ each name server has it in its memory.
+/// Owned by the first shard's lane. Stored in the key-value table, so that it applies on every node until it is
+/// reverted; in RocketMQ each name server keeps it in memory.
 final class ClosedBrokers {
     /// The namespace of key values that clients do not change.
     static final String NAMESPACE = BrokerState.CLOSED_BROKERS;
@@ -59,8 +59,7 @@ final class ClosedBrokers {
         if (isLast) {
             exchange.refuse(
                     ResponseCode.NO_PERMISSION,
-                    "producers have no other broker name than " + broker + " to send to. To stop a node, let others"
-                            + " take over from it first: trijet node drain NODE; to close a topic: updateTopicPerm");
+                    "" + broker + " is the only broker name that producers can send to. To stop a node, first transfer its" + " leadership: trijet node drain NODE; to close a topic: updateTopicPerm");
             return;
         }
         change(broker, "wipeTopicCount", new StateChange.KeyValuePut(NAMESPACE, broker, "closed"), exchange);
@@ -71,7 +70,7 @@ final class ClosedBrokers {
         change(broker, "addTopicCount", new StateChange.KeyValueDeleted(NAMESPACE, broker), exchange);
     }
 
-    /// Told is how many topics the broker name has; none for one that is not known.
+    /// Responds with the number of topics on the broker name, which is 0 for an unknown one.
     private void change(String broker, String countName, StateChange change, Exchange exchange) {
         boolean isOwn = config.shards().contains(broker);
         boolean isKnown = isOwn || foreign.names().contains(broker) || names().contains(broker);

@@ -40,8 +40,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// Answers name server requests from this node's own view (RocketMQ:
-/// `namesrv.processor.DefaultRequestProcessor`). Owned by the first shard's lane.
+/// Handles name server requests from this node's own view (RocketMQ: `namesrv.processor.DefaultRequestProcessor`).
+/// Owned by the first shard's lane.
 public final class NameServer implements Feature {
     /// Of a namespace, and of a key.
     static final int MAX_KEY_CHARS = 255;
@@ -139,8 +139,8 @@ public final class NameServer implements Feature {
         return isOutdated || !foreign.areComplete();
     }
 
-    /// A consumer asks for its group's retry topic just before the heartbeat that makes it, and asks again only
-    /// half a minute later: it is told at once how the topic will be.
+    /// A consumer queries its group's retry topic just before the heartbeat that creates it, and queries again only
+    /// half a minute later, so the route is returned as it will be.
     private SequencedMap<String, TopicConfig> retryTopicToBe(String name) {
         var topics = new LinkedHashMap<String, TopicConfig>();
         for (var broker : context.config().shards()) topics.put(broker, TopicConfig.of(name, 1, Permission.READ_WRITE));
@@ -177,7 +177,7 @@ public final class NameServer implements Feature {
         if (isTooLong) {
             exchange.refuse(
                     ResponseCode.INVALID_PARAMETER,
-                    "a namespace and a key have at most " + MAX_KEY_CHARS + " characters, a value " + MAX_VALUE_CHARS);
+                    "a namespace and a key can have at most " + MAX_KEY_CHARS + " characters, and a value " + MAX_VALUE_CHARS);
             return;
         }
         if (isReserved(request.namespace(), exchange)) return;
@@ -185,7 +185,7 @@ public final class NameServer implements Feature {
         boolean isNew = !now.keyValues(request.namespace()).containsKey(request.key());
         int most = context.config().limits().count(Limit.MAX_KEY_VALUES);
         if (isNew && now.keyValueCount() - now.keyValues(FifoQueues.NAMESPACE).size() >= most) {
-            exchange.refuse(ResponseCode.SYSTEM_ERROR, "there are " + most + " key values already: max-key-values");
+            exchange.refuse(ResponseCode.SYSTEM_ERROR, "the maximum of " + most + " key-value entries is reached: max-key-values");
             return;
         }
         var change = new StateChange.KeyValuePut(request.namespace(), request.key(), request.value());
@@ -196,7 +196,7 @@ public final class NameServer implements Feature {
     private static boolean isReserved(String namespace, Exchange exchange) {
         var owner = RESERVED_NAMESPACES.get(namespace);
         if (owner != null)
-            exchange.refuse(ResponseCode.NO_PERMISSION, "namespace " + namespace + " is changed by " + owner + " only");
+            exchange.refuse(ResponseCode.NO_PERMISSION, "namespace " + namespace + " can be changed only by " + owner);
         return owner != null;
     }
 
@@ -219,7 +219,7 @@ public final class NameServer implements Feature {
     }
 
     private static void refuseUnknown(String what, Exchange exchange) {
-        exchange.refuse(ResponseCode.QUERY_NOT_FOUND, "no key value " + what);
+        exchange.refuse(ResponseCode.QUERY_NOT_FOUND, "no key-value entry for " + what);
     }
 
     private void settings(Exchange exchange) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /// The queues of an ordered topic, as an operator set them: `broker-a:8;broker-b:8` (RocketMQ: `orderTopicConf`).
 /// Pure.
 ///
-/// Producers that are told of them use these queues and no others, whatever the rest of the route says
+/// Producers that receive this list use only these queues, whatever the rest of the route says
 /// (`MQClientInstance.topicRouteData2TopicPublishInfo`).
 final class OrderedQueues {
     private OrderedQueues() {}

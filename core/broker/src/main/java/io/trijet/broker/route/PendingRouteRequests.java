@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Route requests that wait during an election, until the leader is known or has been missing for longer than
-/// any election takes. A client that gets a route without a leader asks again only after half a minute, or
-/// drops the queues.
+/// Route requests that are held during an election, until the leader is known or has been missing for longer than any
+/// election takes. A client that receives a route without a leader queries again only after half a minute, or drops the
+/// queues.
 ///
-/// Owned by the first shard's lane. Where leaders are not elected nobody is held. Bounded by the node's room
-/// for parked requests; who finds none is answered at once.
+/// Owned by the first shard's lane. In modes without elections no request is held. Bounded by the node's capacity for
+/// parked requests; a request beyond it gets an immediate response.
 final class PendingRouteRequests {
     private record Question(Exchange exchange, Runnable answer) {}
 

@@ -14,8 +14,8 @@ import io.trijet.shard.route.RequestRouter;
 import io.trijet.shard.state.StateChange;
 import io.trijet.shard.state.StateMachine;
 
-/// Exchanges gRPC addresses with members of earlier versions, which keep them among the cluster's key values. Once the
-/// upgrade is finished `AddressExchange` carries them, and the key values are deleted.
+/// Exchanges gRPC addresses with members of earlier versions, which store them in the cluster's key-value table. Once
+/// the upgrade is finished, `AddressExchange` carries them and the entries are deleted.
 ///
 /// Owned by the first shard's lane.
 public record StoredGrpcAddresses(

@@ -16,8 +16,8 @@ import io.trijet.shard.transaction.HalfMessages;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Makes the messages that are stored for a send that was accepted: one, or each of a batch, with the
-/// properties that the broker adds.
+/// Builds the messages to store for an accepted send, a single one or each of a batch, with the properties that the
+/// broker adds.
 ///
 /// Owned by the shard's lane.
 final class MessageDrafts {
@@ -31,7 +31,8 @@ final class MessageDrafts {
         this.clock = clock;
     }
 
-    /// A message that the rules refuse only once the batch around it is opened, or with the broker's own properties.
+    /// A message that is found invalid only after its batch is unpacked, or after the broker's own properties are
+    /// added.
     static final class IllegalMessageException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -107,7 +108,6 @@ final class MessageDrafts {
         if (bytes <= MessageProperties.MAX_BYTES) return message;
         throw new IllegalMessageException(new SendRules.Illegal(
                 RefusedSends.Reason.TOO_LARGE,
-                "the properties have " + bytes + " bytes with the broker's own; at most " + MessageProperties.MAX_BYTES
-                        + " can be stored"));
+                "the properties have " + bytes + " bytes including the broker's own; at most " + MessageProperties.MAX_BYTES + " can be stored"));
     }
 }

@@ -7,12 +7,12 @@ import io.trijet.shard.BrokerMetric;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// Counts the send requests that a rule refuses, by reason. Whoever sends one-way is never told: only these
-/// counters show that such messages are lost.
+/// Counts the send requests rejected by a rule, by reason. A one-way sender gets no response, so only these counters
+/// show that its messages are lost.
 ///
 /// Owned by the shard's lane.
 final class RefusedSends {
-    /// Reason why a send is refused.
+    /// Reason why a send is rejected.
     enum Reason {
         TRANSACTIONAL("transactional", BrokerMetric.SENDS_REFUSED_TRANSACTIONAL),
         DELAYED("delayed", BrokerMetric.SENDS_REFUSED_DELAYED),
@@ -45,7 +45,7 @@ final class RefusedSends {
         if (isOneWay) addOneWay();
     }
 
-    /// One that found no room. The sender is told to try again, if it is told anything.
+    /// Counts a send rejected for lack of capacity. The sender is asked to retry, unless the send is one-way.
     void addFull(boolean isOneWay) {
         if (isOneWay) addOneWay();
     }

@@ -11,7 +11,7 @@ import io.trijet.shard.request.Exchange;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 
-/// Answers a producer once the outcome of its messages is known. Message ids are created for the answer.
+/// Responds to a producer once the outcome of its messages is known. Message ids are created for the response.
 final class SendAnswer implements AppendListener {
 
     private final Exchange exchange;
@@ -45,7 +45,7 @@ final class SendAnswer implements AppendListener {
                 answer(ResponseCode.FLUSH_SLAVE_TIMEOUT, "stored on this node; no slave confirmed it in time");
             case FLUSH_TIMEOUT ->
                 answer(ResponseCode.FLUSH_DISK_TIMEOUT, "written on this node; its disk did not confirm it in time");
-            case UNKNOWN -> exchange.abandon("leadership was lost while a send waited: its outcome is not known");
+            case UNKNOWN -> exchange.abandon("leadership was lost while a send was pending: its outcome is unknown");
         }
     }
 

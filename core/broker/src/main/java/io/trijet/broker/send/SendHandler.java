@@ -42,11 +42,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Takes sends, and what consumers send back: judges them, appends each as one record, and answers when the log is
-/// safe.
+/// Handles sends and messages that consumers send back: validates them, appends each as one record, and responds when
+/// the record is safe.
 ///
-/// Owned by the shard's lane. What a send costs besides its bytes: a draft, its properties with ours added, a
-/// place, and the answer that waits.
+/// Owned by the shard's lane. Besides its bytes, a send costs a draft, its properties with the broker's added, its
+/// stored location, and the pending response.
 public final class SendHandler implements Feature {
     /// Parts of the shard that the decision about a send depends on, and those that count it.
     public record Parts(
@@ -165,7 +165,7 @@ public final class SendHandler implements Feature {
         var topic = topics.find(send.topic());
         boolean isRetry = Names.isRetryTopic(send.topic());
         var group = isRetry ? Names.groupOf(send.topic()).orElseThrow() : null;
-        // A dead letter that an operator sends again is not the first sign of a consumer.
+        // An operator's redrive of a dead letter does not imply that the consumer group exists.
         boolean isToNobody =
                 group != null && send.producerGroup().equals(Names.OPERATOR_PRODUCER) && !groups.exists(group);
         var settings = context.config().settings();
@@ -216,7 +216,7 @@ public final class SendHandler implements Feature {
             refuse(
                     arrival,
                     ResponseCode.MESSAGE_ILLEGAL,
-                    "it takes " + bytes + " bytes in the log; one send may take " + writer.maxPayloadBytes(),
+                    "the send needs " + bytes + " bytes in the log; the maximum is " + writer.maxPayloadBytes(),
                     RefusedSends.Reason.TOO_LARGE);
             return;
         }
@@ -240,12 +240,12 @@ public final class SendHandler implements Feature {
         count(arrival, accept, drafts, bytes);
     }
 
-    /// The consumer is told when the copy is safe; also when it is stored and not safe yet: the offset it
-    /// commits afterwards lies behind the copy in the same log, so that a log that lost the copy lost the
-    /// commit too, and the message itself is delivered again.
+    /// Responds to the consumer when the copy is safe, and also when it is stored but not yet safe. The offset that
+    /// the consumer commits afterwards follows the copy in the same log, so a log that loses the copy also loses
+    /// the commit, and the original message is redelivered.
     private static AppendListener sentBackAnswer(Exchange exchange) {
         return outcome -> exchange.endStored(
-                outcome, "leadership was lost while a message was sent back", () -> exchange.answer(Response.ok()));
+                outcome, "leadership was lost while a message was being sent back", () -> exchange.answer(Response.ok()));
     }
 
     private AppendListener answer(

@@ -27,16 +27,16 @@ import org.jspecify.annotations.Nullable;
 public final class SendRules {
     static final int READ_WRITE = Permission.READ_WRITE;
 
-    /// One pass over the properties tells the ordinary message from the others.
+    /// One pass over the properties distinguishes an ordinary message from the others.
     private static final String[] NOT_ORDINARY = {
         PropertyNames.PRIORITY, PropertyNames.LITE_TOPIC, PropertyNames.MULTI_DISPATCH
     };
 
     private SendRules() {}
 
-    /// State of the broker as the request arrives. `refusal` says why nothing is taken at all now (not the leader,
-    /// disk full); null if sends are taken. `tooNew` is why messages that version 0.1.0 does not know (delayed,
-    /// transactional) are refused; null if they are taken.
+    /// The broker's state when the request arrives. `refusal` is why all sends are currently rejected (not the
+    /// leader, disk full); null if they are accepted. `tooNew` is why messages that version 0.1.0 does not support
+    /// (delayed, transactional) are rejected; null if they are accepted.
     public record Facts(
             @Nullable String refusal,
             @Nullable TopicConfig topic,
@@ -85,7 +85,7 @@ public final class SendRules {
         if (fault.isPresent()) return new Decision.Refuse(ResponseCode.INVALID_PARAMETER, fault.get());
         if (Names.isForbiddenForProducers(send.topic())) {
             return new Decision.Refuse(
-                    ResponseCode.NO_PERMISSION, "topic " + send.topic() + " is the broker's own; send to another");
+                    ResponseCode.NO_PERMISSION, "topic " + send.topic() + " is a system topic; send to another topic");
         }
         boolean isRetry = Names.isRetryTopic(send.topic());
         var target = isRetry ? retryTarget(send, facts) : target(send, facts);
@@ -99,7 +99,7 @@ public final class SendRules {
         if (template == null || !inherits || !facts.mayCreateTopics()) {
             return new Decision.Refuse(
                     ResponseCode.TOPIC_NOT_EXIST,
-                    "topic " + send.topic() + " does not exist and is not created by sending; create it first");
+                    "topic " + send.topic() + " does not exist and is not created automatically; create it first");
         }
         int queues = Math.min(Math.max(send.defaultTopicQueues(), 1), template.writeQueues());
         var topic = TopicConfig.of(
@@ -132,8 +132,7 @@ public final class SendRules {
         if (facts.hasRoomForTopic()) return new Decision.Accept(topic, true, queueId);
         return new Decision.Refuse(
                 ResponseCode.SYSTEM_ERROR,
-                "topic " + topic.name()
-                        + " cannot be created: max-topics is reached; raise it, or delete topics that nobody uses");
+                "topic " + topic.name() + " cannot be created: max-topics is reached; raise it, or delete unused topics");
     }
 
     private static Decision checkTarget(Request.Send send, Decision.Accept accept, Facts facts, boolean isRetry) {
@@ -151,7 +150,7 @@ public final class SendRules {
         }
         if (accept.queueId() < 0 && topic.writeQueues() == 0) {
             return new Decision.Refuse(
-                    ResponseCode.NO_PERMISSION, "topic " + topic.name() + " has no queue to write to");
+                    ResponseCode.NO_PERMISSION, "topic " + topic.name() + " has no writable queue");
         }
         if (send.isBatch() && isRetry) {
             return new Decision.Refuse(ResponseCode.MESSAGE_ILLEGAL, "a batch cannot be sent to a retry topic");
@@ -218,7 +217,7 @@ public final class SendRules {
         if (facts.delayedCount() >= facts.maxDelayed())
             return new Decision.Refuse(
                     ResponseCode.SYSTEM_ERROR,
-                    facts.delayedCount() + " messages wait for their time already: max-delayed-messages = "
+                    facts.delayedCount() + " delayed messages are already pending: max-delayed-messages = "
                             + facts.maxDelayed(),
                     RefusedSends.Reason.DELAYED);
         return accept.at(DelayRules.schedule(delay, facts.delays(), facts.nowMillis()));
@@ -231,7 +230,7 @@ public final class SendRules {
         return new Illegal(
                 RefusedSends.Reason.TOO_LARGE,
                 "the body has " + bytes + " bytes; at most " + limits.bodyBytes() + " are accepted"
-                        + (isCompressed ? " (as the client compressed it, which makes some bodies longer)" : ""));
+                        + (isCompressed ? " (after compression by the client, which makes some bodies longer)" : ""));
     }
 
     /// What is wrong with the properties of a message in a batch, which is stored with the others or not at all; or
@@ -244,7 +243,7 @@ public final class SendRules {
             if (priorityQueue(properties, batch.topic()).orElse(batch.queueId()) != batch.queueId())
                 return new Illegal(
                         RefusedSends.Reason.PRIORITY,
-                        "a batch is stored in one queue, which is not that of this message's priority: send it alone");
+                        "a batch is stored in one queue, which does not match this message's priority: send it" + " alone");
             illegal = unsupported(properties);
             if (illegal != null) return illegal;
         }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Sends: a request is checked, appended as one record, and answered when the log is safe.
+/// Sends: a request is validated, appended as one record, and acknowledged when the record is safe.
 ///
-/// Start with `SendHandler`. `SendRules` decides, also what becomes a dead letter, `MessageDrafts` makes what is
-/// stored, and `RefusedSends` counts what was refused. Nothing here knows a consumer's pull or pop.
+/// Start with `SendHandler`. `SendRules` decides what is accepted and what is dead-lettered, `MessageDrafts` builds
+/// what is stored, and `RefusedSends` counts rejections. Nothing here depends on pulls or pops.
 @NullMarked
 package io.trijet.broker.send;
 

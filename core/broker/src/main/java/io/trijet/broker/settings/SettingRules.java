@@ -19,10 +19,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Decides which changes of settings are made. Throws `IllegalArgumentException` with the reason for all others.
+/// Validates changes of settings. Throws `IllegalArgumentException` with the reason for an invalid one.
 ///
-/// Settings of the cluster and its nodes are those of the configuration file, and are judged as there. Users, clients,
-/// topics and consumer groups have quotas.
+/// The settings of the cluster and its nodes are those of the configuration file, and are validated the same way.
+/// Users, clients, topics and consumer groups have quotas.
 final class SettingRules {
     private static final int MAX_KEY_CHARS = 128;
     private static final int MAX_VALUE_CHARS = 4096;
@@ -47,7 +47,7 @@ final class SettingRules {
         wanted.scopes().forEach((text, values) -> {
             var scope = SettingScope.parse(text)
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "'" + text + "' has no settings: a scope is written " + SettingScope.FORMS));
+                            "'" + text + "' is not a valid scope: expected " + SettingScope.FORMS));
             var change = new SettingsChange(kept(scope, values), List.of());
             kept.put(text, change.set());
             after.put(scope, after(table, scope, change));
@@ -76,7 +76,7 @@ final class SettingRules {
         var quotas = new TreeMap<String, String>();
         given.forEach((key, value) -> {
             var kind = QuotaKind.ofKey(key)
-                    .orElseThrow(() -> new IllegalArgumentException(scope + " has no setting '" + key + "', only "
+                    .orElseThrow(() -> new IllegalArgumentException(scope + " has no setting '" + key + "'; valid settings: "
                             + Arrays.stream(QuotaKind.values())
                                     .map(QuotaKind::key)
                                     .collect(Collectors.joining(", "))));
@@ -115,7 +115,7 @@ final class SettingRules {
             boolean isRemoval = !before.isEmpty() && before.containsAll(settings.entrySet());
             if (scope.kind() == Kind.NODE && !isRemoval && !names.contains(scope.name()))
                 throw new IllegalArgumentException(
-                        "there is no node " + scope.name() + ", only " + String.join(", ", names));
+                        "node " + scope.name() + " does not exist; the nodes are " + String.join(", ", names));
         });
         var cluster = after.getOrDefault(SettingScope.CLUSTER, table.of(SettingScope.CLUSTER));
         for (var name : names) {
@@ -130,17 +130,14 @@ final class SettingRules {
                 && key.length() <= MAX_KEY_CHARS
                 && key.chars().allMatch(c -> c > ' ' && c < 127 && c != '=');
         if (!isKey)
-            throw new IllegalArgumentException("a setting's key has 1 to " + MAX_KEY_CHARS
-                    + " printable ASCII characters without blank and =, was '" + key + "'");
+            throw new IllegalArgumentException("a setting's key must have 1 to " + MAX_KEY_CHARS + " printable ASCII characters other than space and =, was '" + key + "'");
         if (value.length() > MAX_VALUE_CHARS)
-            throw new IllegalArgumentException("a setting's value has at most " + MAX_VALUE_CHARS
-                    + " characters, that of " + key + " has " + value.length());
+            throw new IllegalArgumentException("a setting's value can have at most " + MAX_VALUE_CHARS + " characters; that of " + key + " has " + value.length());
     }
 
     private void checkCount(int count, int added) {
         int most = config.limits().count(Limit.MAX_SETTINGS);
         if (added > 0 && count + added > most)
-            throw new IllegalArgumentException("there are " + count + " settings already, and at most " + most
-                    + " are kept: max-settings; use a default such as user:* instead of one for each");
+            throw new IllegalArgumentException("there are already " + count + " settings, and the maximum is " + most + ": max-settings; use a default such as user:* instead of individual settings");
     }
 }

@@ -32,7 +32,8 @@ import java.util.TreeMap;
 
 /// Changes and describes the replicated settings (25, 4005 to 4008).
 ///
-/// Owned by the first shard's lane. A change that is made already succeeds: RocketMQ's tools send one to each broker.
+/// Owned by the first shard's lane. Repeating a change that was already applied succeeds, because RocketMQ's tools send
+/// it to each broker.
 public final class SettingsAdministration implements Feature {
     private final SettingRules rules;
     private final StateMachine machine;
@@ -105,7 +106,7 @@ public final class SettingsAdministration implements Feature {
         if (!Collections.disjoint(keys, SiteSettings.LIVE_KEYS))
             require(FeatureLevel.SITES, "the settings " + SiteSettings.LIVE_KEYS);
         if (scope.kind() == SettingScope.Kind.GROUP && !keys.isEmpty())
-            require(FeatureLevel.GROUP_QUOTAS, "quotas of consumer groups");
+            require(FeatureLevel.GROUP_QUOTAS, "consumer group quotas");
     }
 
     private void require(int needed, String what) {
@@ -115,7 +116,7 @@ public final class SettingsAdministration implements Feature {
     }
 
     private boolean isTooEarly(Exchange exchange) {
-        var tooEarly = level.refusal(FeatureLevel.SETTINGS, "settings that change while the cluster runs");
+        var tooEarly = level.refusal(FeatureLevel.SETTINGS, "dynamic settings");
         tooEarly.ifPresent(why -> exchange.refuse(ResponseCode.REQUEST_CODE_NOT_SUPPORTED, why));
         return tooEarly.isPresent();
     }

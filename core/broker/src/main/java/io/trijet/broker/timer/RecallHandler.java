@@ -26,10 +26,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Takes back messages that wait for their time (RocketMQ: `RecallMessageProcessor`): a record of the log says
-/// that this one is never delivered. Owned by the shard's lane.
+/// Cancels pending delayed messages (RocketMQ: `RecallMessageProcessor`) by logging a record that prevents their
+/// delivery. Owned by the shard's lane.
 public final class RecallHandler implements Feature {
-    /// A message has one copy for each time that the log's oldest part was about to go; keys may share a hash.
+    /// A message has one copy for each time that the oldest part of the log was about to be deleted, and keys may
+    /// share a hash.
     private static final int MAX_HITS = 64;
 
     /// Where the message stands in the log, once for each time that it was stored.
@@ -54,11 +55,11 @@ public final class RecallHandler implements Feature {
 
     private void recall(Request.RecallMessage request, Exchange exchange) {
         if (!timers.limits().recallMessages()) {
-            exchange.refuse(ResponseCode.NO_PERMISSION, "messages are not recalled here: recall-messages = false");
+            exchange.refuse(ResponseCode.NO_PERMISSION, "message recall is disabled: recall-messages = false");
             return;
         }
         if (!writer.knowsAll()) {
-            exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, "the leader is not ready yet: try again in a moment");
+            exchange.refuse(ResponseCode.SERVICE_NOT_AVAILABLE, "the leader is not ready yet: retry shortly");
             return;
         }
         var handle = RecallHandle.decode(request.recallHandle());
@@ -68,7 +69,7 @@ public final class RecallHandler implements Feature {
     }
 
     private Optional<String> fault(Request.RecallMessage request, Optional<RecallHandle> handle) {
-        if (handle.isEmpty()) return Optional.of("the recall handle is not one");
+        if (handle.isEmpty()) return Optional.of("the recall handle is invalid");
         if (!handle.get().topic().equals(request.topic()))
             return Optional.of(
                     "the recall handle belongs to topic " + handle.get().topic());
@@ -76,11 +77,11 @@ public final class RecallHandler implements Feature {
             return Optional.of(
                     "the recall handle belongs to broker " + handle.get().brokerName());
         if (handle.get().dueMillis() <= timers.clock().wallMillis())
-            return Optional.of("it is too late: the message is being delivered");
+            return Optional.of("too late to recall: the message is being delivered");
         return Optional.empty();
     }
 
-    /// A producer that heard no answer has sent the message again: each copy that waits is taken back.
+    /// A producer that received no response may have sent the message again, so every pending copy is cancelled.
     private void recall(RecallHandle handle, Exchange exchange) {
         try {
             var copies = copies(handle);
@@ -88,11 +89,11 @@ public final class RecallHandler implements Feature {
             for (var copy : copies) if (timers.index().take(copy.timer)) waiting.add(copy);
             if (!waiting.isEmpty()) recall(waiting, handle, exchange);
             else if (copies.isEmpty())
-                exchange.refuse(ResponseCode.ILLEGAL_OPERATION, "no such message waits for its time");
+                exchange.refuse(ResponseCode.ILLEGAL_OPERATION, "no such delayed message is pending");
             else if (copies.stream().anyMatch(copy -> timers.index().isTaken(copy.timer)))
                 exchange.refuse(
                         ResponseCode.SERVICE_NOT_AVAILABLE, "the message is being recalled or copied: try again");
-            // It was recalled before, and whoever asks again did not hear so.
+            // Already recalled; the client is retrying because it missed the response.
             else answer(handle, exchange);
         } catch (IOException e) {
             throw new UncheckedIOException("recall of " + handle, e);
@@ -122,13 +123,13 @@ public final class RecallHandler implements Feature {
     /// Once the last note is safe, all are.
     private void recall(List<Copy> copies, RecallHandle handle, Exchange exchange) {
         AppendListener waiter = outcome -> exchange.endStored(
-                outcome, "leadership was lost while a message was recalled", () -> answer(handle, exchange));
+                outcome, "leadership was lost while a message was being recalled", () -> answer(handle, exchange));
         for (int i = 0; i < copies.size(); i++) {
             var copy = copies.get(i);
             var note = WaitingMessage.recalled(copy.message, copy.timer.position());
             if (!writer.append(note, i == copies.size() - 1 ? waiter : AppendListener.NOBODY)) {
                 for (var left : copies.subList(i, copies.size())) timers.index().giveBack(left.timer);
-                exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] nothing is stored just now; try again");
+                exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] nothing can be stored at the moment; try again");
                 return;
             }
         }

@@ -23,18 +23,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Delivers messages whose time has come: the leader appends each to its real queue.
+/// Delivers delayed messages that are due: the leader appends each to its real queue.
 ///
-/// That record is also what says that the waiting message is done, so nothing else has to be kept, and no crash
-/// or change of leader can come between the two. A new leader begins once its index has all that earlier terms
-/// wrote.
+/// The same record marks the delayed message as done, so no other state is needed, and no crash or leader change can
+/// separate the two. A new leader starts once its index has everything that earlier terms wrote.
 ///
-/// Owned by the shard's lane. Works in small steps that yield, and has a bounded number of deliveries under
-/// way: a million messages that are due at once leave room for everybody else.
+/// Owned by the shard's lane. Works in small steps that yield, with a bounded number of deliveries in flight, so a
+/// million messages that are due at once do not starve other work.
 public final class TimerDelivery implements Feature {
     private static final int STEP_COUNT = 32;
     private static final long SHORTEST_WAIT_MILLIS = 1;
-    /// A wall clock that is set, and what else nobody tells of, is noticed after this time.
+    /// A change of the wall clock, or any other change without a notification, is noticed within this time.
     private static final long LONGEST_WAIT_MILLIS = 1000;
 
     private static final long REPAIR_NANOS = Duration.ofSeconds(5).toNanos();
@@ -120,7 +119,7 @@ public final class TimerDelivery implements Feature {
         try {
             deliver();
         } catch (IOException e) {
-            throw new UncheckedIOException("messages whose time has come", e);
+            throw new UncheckedIOException("delayed messages that are due", e);
         }
     }
 

@@ -13,11 +13,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps waiting messages from being deleted with the log: those that lie in its oldest part are appended once
-/// more.
+/// Protects pending delayed messages from log retention: those in the oldest part of the log are appended again.
 ///
-/// The leader lets the log begin later only once that is safe. It looks through all timers for a quarter of the
-/// log at a time, so this happens seldom. Owned by the shard's lane.
+/// The leader advances the start of the log only once the copies are safe. It scans all timers for a quarter of the log
+/// at a time, so this is rare. Owned by the shard's lane.
 final class TimerRoller {
     private static final int STEP_ENTRIES = 1024;
     private static final int STEP_COPIES = 32;
@@ -71,7 +70,7 @@ final class TimerRoller {
             else if (begun.isOver() && found.isEmpty() && !index.hasTakenBelow(limit)) clear();
             else context.after(PAUSE_NANOS, () -> goOn(begun));
         } catch (IOException e) {
-            throw new UncheckedIOException("messages that wait below " + limit, e);
+            throw new UncheckedIOException("delayed messages below " + limit, e);
         }
     }
 
@@ -93,7 +92,7 @@ final class TimerRoller {
         found.clear();
     }
 
-    /// One that is delivered meanwhile needs no copy. False if nothing can be written now.
+    /// A message that is delivered meanwhile needs no copy. False if nothing can be written now.
     private boolean copy(TimerKey timer, TimerScan from) throws IOException {
         if (!from.take(timer)) return true;
         var waiting = writer.read(timer.position());

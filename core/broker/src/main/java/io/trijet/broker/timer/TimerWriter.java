@@ -16,8 +16,8 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads waiting messages from the log and appends what ends their waiting. Bounds how much of that is under
-/// way. Owned by the shard's lane.
+/// Reads pending delayed messages from the log and appends the records that end their wait. Bounds the number in
+/// flight. Owned by the shard's lane.
 final class TimerWriter {
     private static final int MAX_COUNT = 2048;
     private static final long MAX_BYTES = 16L << 20;
@@ -30,7 +30,7 @@ final class TimerWriter {
     private int count;
     private long bytes;
 
-    /// `whenRoom` hears when something that was under way is through.
+    /// `whenRoom` is called when an append in flight completes.
     TimerWriter(TimerLog log, Runnable whenRoom) {
         this.log = log;
         writer = log.writer();
@@ -73,7 +73,7 @@ final class TimerWriter {
         return log.queues().deletedAt(topic) > timer.position();
     }
 
-    /// False if nothing is taken now. The waiter is told later.
+    /// False if nothing can be appended now. The listener is notified later.
     boolean append(MessageDraft message, AppendListener waiter) {
         int size = size(message);
         if (writer.refusal(size) != null) return false;
@@ -81,7 +81,8 @@ final class TimerWriter {
         return true;
     }
 
-    /// The same for a copy that lets the log become shorter: also on a disk that is full for others.
+    /// The same for a copy that allows old log to be deleted: accepted even if the disk is too full for other
+    /// appends.
     boolean appendAgain(MessageDraft message) {
         int size = size(message);
         if (!log.pending().hasRoom(size) || !hasRoom(size)) return false;
@@ -93,7 +94,7 @@ final class TimerWriter {
         try {
             return log.log().hasRoom(size + LEFT_BYTES);
         } catch (IOException e) {
-            throw new UncheckedIOException("room for a waiting message", e);
+            throw new UncheckedIOException("space for a delayed message", e);
         }
     }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Delivers delayed messages: each waits in the log under a topic of the broker's own,
-/// and is appended to its real queue when its time has come (docs/decisions/0043).
+/// Delivers delayed messages: each waits in the log under a system topic, and is appended to its real queue when it is
+/// due (docs/decisions/0043).
 ///
-/// Start with `TimerDelivery`, which delivers what is due. `TimerRoller` lets the log become shorter,
-/// `RecallHandler` takes messages back. When a message is due is decided in `shard.timer`.
+/// Start with `TimerDelivery`, which delivers due messages. `TimerRoller` allows old parts of the log to be deleted,
+/// and `RecallHandler` cancels messages. `shard.timer` decides when a message is due.
 @NullMarked
 package io.trijet.broker.timer;
 

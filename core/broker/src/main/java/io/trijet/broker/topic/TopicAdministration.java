@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/// Creates, deletes and describes topics (17, 18, 215, 351, 21), each on the broker name that was asked.
+/// Creates, deletes and describes topics (17, 18, 215, 351, 21), each on the requested shard.
 ///
 /// Owned by the first shard's lane.
 public final class TopicAdministration implements Feature {
@@ -91,7 +91,7 @@ public final class TopicAdministration implements Feature {
         if (change.isEmpty()) {
             exchange.refuse(
                     ResponseCode.INVALID_PARAMETER,
-                    "attributes are written +name=value,-name; was '" + request.attributes() + "'");
+                    "attributes must have the form +name=value,-name; was '" + request.attributes() + "'");
             return;
         }
         var topic = new TopicConfig(
@@ -115,8 +115,7 @@ public final class TopicAdministration implements Feature {
         else if (fifo().isFifo(topic.name()))
             exchange.refuse(
                     ResponseCode.TOPIC_NOT_EXIST,
-                    "FIFO topic " + topic.name() + " has no queues on " + String.join(", ", without)
-                            + ", and only an operator adds some");
+                    "FIFO topic " + topic.name() + " has no queues on " + String.join(", ", without) + ", and only an operator can add them");
         else put(List.of(topic), new BrokerScope(without, false), exchange);
     }
 
@@ -175,7 +174,7 @@ public final class TopicAdministration implements Feature {
         boolean isOwn = Stream.of(Attributes.RESERVE_TIME, Attributes.RESERVE_SIZE)
                 .map(name -> attributes.getOrDefault(name, Attributes.NOT_RESERVED))
                 .anyMatch(value -> !value.equals(Attributes.NOT_RESERVED));
-        return isOwn ? level.refusal(FeatureLevel.RETENTION, "topics with a retention of their own") : Optional.empty();
+        return isOwn ? level.refusal(FeatureLevel.RETENTION, "topics with their own retention period") : Optional.empty();
     }
 
     private void delete(CatalogRequest.DeleteTopic request, Exchange exchange) {

@@ -27,11 +27,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
-/// Creates missing topics for messages of this shard. Topics are in the first shard's log, so its leader
-/// creates them, wherever it is; waiting requests continue when this node knows them as safe.
+/// Creates missing topics for this shard's messages. Topics are in the first shard's log, so that shard's leader
+/// creates them, wherever it is; waiting requests resume once this node knows the topics to be safe.
 ///
-/// Owned by the shard's lane. Bounded by the node's room for parked requests, and in time by the request
-/// budget: what has waited longer is never stored, for its sender may have given up.
+/// Owned by the shard's lane. Bounded by the node's capacity for parked requests, and in time by the request budget: a
+/// message that has waited longer is never stored, because its sender may have given up.
 public final class TopicCreator {
     /// A field of ours in request 17: a topic that exists is left as it is.
     static final String IF_MISSING = "trijetIfMissing";
@@ -148,7 +148,7 @@ public final class TopicCreator {
 
     private static void refuse(String topic, Frame answer, Exchange exchange) {
         int code = saysStored(answer.code()) ? ResponseCode.SERVICE_NOT_AVAILABLE : answer.code();
-        exchange.refuse(code, "topic " + topic + " could not be made: " + answer.remark());
+        exchange.refuse(code, "topic " + topic + " could not be created: " + answer.remark());
     }
 
     /// To a sender these would mean that its message is stored.
@@ -159,7 +159,7 @@ public final class TopicCreator {
     }
 
     private static void abandon(String topic, Exchange exchange) {
-        exchange.abandon("it is not known whether topic " + topic + " was made");
+        exchange.abandon("it is unknown whether topic " + topic + " was created");
     }
 
     private void look() {
@@ -170,7 +170,7 @@ public final class TopicCreator {
             for (var waiter : making.waiters) {
                 parts.parked.give(waiter.bytes);
                 if (parts.leadership.isHere()) waiter.exchange.guard(waiter.then);
-                else waiter.exchange.abandon("leadership was lost while topic " + name + " was made");
+                else waiter.exchange.abandon("leadership was lost while topic " + name + " was being created");
             }
         }
     }

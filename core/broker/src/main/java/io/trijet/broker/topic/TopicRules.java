@@ -29,7 +29,7 @@ final class TopicRules {
 
     private static Optional<String> queueFault(String what, int count, int maxQueues) {
         if (count >= 1 && count <= maxQueues) return Optional.empty();
-        return Optional.of("a topic has 1 to " + maxQueues + " queues to " + what + ", asked for " + count);
+        return Optional.of("a topic must have 1 to " + maxQueues + " queues to " + what + ", was " + count);
     }
 
     /// The attributes that a topic brings to another broker name: those on the first one that has it.

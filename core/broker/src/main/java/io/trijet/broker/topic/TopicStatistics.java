@@ -21,7 +21,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Answers queries for the offset ranges of a topic's queues in this shard (202). Owned by the shard's lane.
+/// Handles queries for the offset ranges of a topic's queues in this shard (202). Owned by the shard's lane.
 public final class TopicStatistics implements Feature {
     /// So many index entries are read for an estimate of a topic's size.
     private static final int SAMPLES = 64;

@@ -24,11 +24,11 @@ import io.trijet.shard.transaction.PendingTransactions;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/// Takes what producers decide on their half messages (RocketMQ: `EndTransactionProcessor`).
+/// Handles producers' decisions on their half messages (RocketMQ: `EndTransactionProcessor`).
 ///
-/// Owned by the shard's lane. The first decision counts; later ones change nothing. So a decision that is not
-/// safe yet when this node stops leading goes to the next leader. Producers send theirs one-way: one that is rejected,
-/// or lost in a crash, is settled by the next check.
+/// Owned by the shard's lane. The first decision wins and later ones change nothing, so a decision that is not yet safe
+/// when this node loses leadership is forwarded to the next leader. Producers send decisions one-way: one that is
+/// rejected, or lost in a crash, is resolved by the next check.
 final class EndTransactionHandler implements Feature {
     /// Decisions that wait for the index at most; one more is left to the next check.
     static final int MAX_WAITING = 10_000;
@@ -85,7 +85,7 @@ final class EndTransactionHandler implements Feature {
             var why = "there is no message at physical offset " + request.physicalOffset();
             refuse(exchange, Response.refuse(ResponseCode.SYSTEM_ERROR, why));
         } else if (waiting.size() >= MAX_WAITING) {
-            exchange.refuse(ResponseCode.SYSTEM_BUSY, MAX_WAITING + " decisions wait; the producer will be asked");
+            exchange.refuse(ResponseCode.SYSTEM_BUSY, MAX_WAITING + " decisions are pending; the producer will be checked back");
         } else {
             waiting.addLast(new Decision(request, position, exchange));
             if (waiting.size() == 1) decideSome();
@@ -153,7 +153,7 @@ final class EndTransactionHandler implements Feature {
         else
             exchange.endStored(
                     outcome,
-                    "leadership was lost while a transaction was decided",
+                    "leadership was lost while a transaction was being decided",
                     () -> exchange.answer(Response.ok()));
     }
 }

@@ -7,8 +7,8 @@ import io.trijet.protocol.message.StoredMessage;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Hands half messages whose producers are to be asked from the lanes of all shards to the first shard's,
-/// which knows the clients. Any thread.
+/// Passes half messages that need a check-back from the lanes of all shards to the first shard's lane, which tracks the
+/// clients. Thread-safe.
 public final class ProducerQuestions {
     private final Lane lane;
     private volatile Consumer<StoredMessage> listener = _ -> {};

@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 
-/// Asks producers what became of transactions that they did not decide, and gives up after the last check
-/// (RocketMQ: `TransactionalMessageServiceImpl.check`).
+/// Asks producers for the outcome of undecided transactions, and gives up after the last check (RocketMQ:
+/// `TransactionalMessageServiceImpl.check`).
 ///
-/// Owned by the shard's lane. Works on the leader only, once a second, in small steps. How often producers
-/// were asked is in the log, so that the next leader goes on counting. For a while, a check that no producer is
-/// connected to receive does not count.
+/// Owned by the shard's lane. Runs only on the leader, once a second, in small steps. The number of checks is in the
+/// log, so the next leader continues the count. For a limited time, a check does not count if no producer is connected
+/// to receive it.
 final class TransactionChecker implements Feature {
     private static final int STEP_LOOKED_AT = 1000;
     private static final int STEP_READ = 20;

@@ -93,7 +93,7 @@ final class TransactionLog {
         var draft = half.map(message -> HalfMessages.undecided(message, transaction.checks()))
                 .orElseGet(() -> rollbackOf(physicalOffset));
         if (decide(physicalOffset, draft, AppendListener.NOBODY) != null) return false;
-        if (half.isEmpty()) logger.error("a damaged half message is given up: position={}", transaction.position());
+        if (half.isEmpty()) logger.error("discarding a corrupt half message: position={}", transaction.position());
         meter.add(BrokerMetric.TRANSACTIONS_UNDECIDED, 1);
         return true;
     }

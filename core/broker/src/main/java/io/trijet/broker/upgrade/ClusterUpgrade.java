@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Raises the cluster's feature level in the first shard's log: when an operator ends an upgrade, and in a new
-/// cluster by its first leader. Owned by the first shard's lane.
+/// Raises the cluster's feature level in the first shard's log: when an operator finishes an upgrade, and in a new
+/// cluster when it has its first leader. Owned by the first shard's lane.
 public final class ClusterUpgrade implements Feature {
     private static final Logger logger = LoggerFactory.getLogger(ClusterUpgrade.class);
 
@@ -55,8 +55,8 @@ public final class ClusterUpgrade implements Feature {
             parts.machine().propose(new LevelRaised(formed), AppendListener.NOBODY);
     }
 
-    /// Raises it to the newest if every member is here and knows it. Another node passes the wish on to the leader,
-    /// but never to one whose version does not know it.
+    /// Raises the level to the newest if every member is up and supports it. A node that is not the leader forwards
+    /// the request, but never to a leader whose version does not support it.
     public void finish(Consumer<UpgradeOutcome> outcome) {
         boolean isPassedOn = !parts.leadership().isHere()
                 && parts.leadership().leader().isPresent()
@@ -79,7 +79,7 @@ public final class ClusterUpgrade implements Feature {
     private static UpgradeOutcome told(Optional<Frame> answer) {
         if (answer.isEmpty())
             return new UpgradeOutcome.Unfinished(
-                    "the leader of the first broker name did not answer in time: try again");
+                    "the leader of the first broker name did not respond in time: try again");
         return answer.get().code() == ResponseCode.SUCCESS
                 ? new UpgradeOutcome.Finished(FeatureLevel.NEWEST)
                 : new UpgradeOutcome.Unfinished(String.valueOf(answer.get().remark()));
@@ -99,12 +99,12 @@ public final class ClusterUpgrade implements Feature {
                 .propose(
                         new LevelRaised(FeatureLevel.NEWEST),
                         parts.appender().untilServed(appended -> outcome.accept(told(appended))));
-        if (!proposed) outcome.accept(new UpgradeOutcome.Unfinished("the leader is handing over its lead"));
+        if (!proposed) outcome.accept(new UpgradeOutcome.Unfinished("the leader is transferring leadership"));
     }
 
     private static UpgradeOutcome told(AppendOutcome appended) {
         if (appended != AppendOutcome.SAFE)
-            return new UpgradeOutcome.Unfinished("the other nodes did not confirm it in time");
+            return new UpgradeOutcome.Unfinished("the other nodes did not confirm the change in time");
         logger.info("feature level {}: the upgrade is finished", FeatureLevel.NEWEST);
         return new UpgradeOutcome.Finished(FeatureLevel.NEWEST);
     }

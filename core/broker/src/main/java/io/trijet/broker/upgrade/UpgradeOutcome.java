@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.broker.upgrade;
 
-/// Result of a request to end an upgrade.
+/// The result of a request to finish an upgrade.
 public sealed interface UpgradeOutcome {
     /// The cluster has this feature level, and will never have a lower one.
     record Finished(int level) implements UpgradeOutcome {}
 
-    /// It may still have the one before. `why` tells the obstacle.
+    /// The cluster may still have the previous level. `why` names the obstacle.
     record Unfinished(String why) implements UpgradeOutcome {}
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Ends the upgrade of a cluster: `ClusterUpgrade` raises the feature level, from which on what only the new version
-/// knows is used (docs/decisions/0051). Knows no feature: each asks for the level that it needs.
+/// Finishes a cluster upgrade: `ClusterUpgrade` raises the feature level, which enables what only the new version
+/// supports (docs/decisions/0051). Depends on no feature: each checks for the level that it needs.
 @NullMarked
 package io.trijet.broker.upgrade;
 

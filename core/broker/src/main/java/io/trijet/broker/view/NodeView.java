@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Immutable status of one node for people, metrics and tests, combined from its groups.
+/// The immutable status of one node for operators, metrics and tests, combined from its shards.
 ///
-/// `serving` is true once the log is recovered and, on the leader, its tail is scanned. `shutBecause` says why
-/// clients are refused although it is, if they are. Once it is `drained` it leads nothing, votes for nobody
-/// and counts for nothing until it is started again. `diskUsed` is the share of the disk that is full, 0 to 1.
-/// `counters` are the broker's own totals since it started, by name.
+/// `serving` is true once the log is recovered and, on the leader, its tail is scanned. `shutBecause` is the reason, if
+/// any, why clients are rejected nevertheless. A `drained` node leads no shard, does not vote and counts toward no
+/// quorum until it is restarted. `diskUsed` is the used fraction of the disk, 0 to 1. `counters` are the broker's own
+/// totals since startup, by name.
 public record NodeView(
         String cluster,
         String clusterId,
@@ -39,7 +39,7 @@ public record NodeView(
         List<ShardView> shards,
         Supplier<List<ClientView>> registered,
         Map<String, Long> counters) {
-    /// Begins the names of counters of refused sends; the reason follows.
+    /// Prefix of the names of the counters of rejected sends; the reason follows.
     public static final String REFUSED_SENDS = "refusedSends.";
 
     public NodeView {
@@ -66,13 +66,13 @@ public record NodeView(
         return shards.isEmpty() ? List.of() : shards.getFirst().subscriptionGroups();
     }
 
-    /// One group on this node. Everything below `indexedEnd` is in the queues and, on a follower, in the state;
-    /// the leader's state is that of the log's end. Only the first shard's has topics and subscription groups.
-    /// What this node's log and kept files have lost for now is its `damage`; all of it was looked through
-    /// `scrubPasses` times since the node began. `refusals` are what it does not take or serve now.
+    /// One shard on this node. Everything below `indexedEnd` is in the queues and, on a follower, in the state; the
+    /// leader's state reflects the end of the log. Only the first shard's state has topics and subscription groups.
+    /// `damage` is what is currently corrupt in this node's log and kept files, which were scrubbed in full
+    /// `scrubPasses` times since startup. `refusals` are what the shard currently rejects or cannot serve.
     ///
-    /// `state` and `ranges` are what the group itself works with, not copies: who asks for a list makes it. Only
-    /// while somebody asks for `messageBytes`, the average size of each topic's messages, it is found out.
+    /// `state` and `ranges` are the shard's own objects, not copies; lists are built on demand by the caller.
+    /// `messageBytes`, the average message size of each topic, is computed only while it is being requested.
     public record ShardView(
             String name,
             ReplicationView replication,
@@ -111,7 +111,7 @@ public record NodeView(
             return list;
         }
 
-        /// Tells of each consumer offset how many messages are not consumed yet.
+        /// Reports the number of unconsumed messages for each consumer offset.
         public void forEachLag(Consumer<Lag> visitor) {
             var ends = new HashMap<>(ranges);
             for (var group : state.groupsWithOffsets())
@@ -150,7 +150,7 @@ public record NodeView(
         private Supplier<List<ClientView>> clients = List::of;
         private final Map<String, Long> counters = new TreeMap<>();
 
-        /// May be asked by any thread, later: what it tells must be that of now.
+        /// May be called later from any thread, but must return the state as of this call.
         public Builder clients(Supplier<List<ClientView>> registered) {
             clients = registered;
             return this;

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Refusal of a kind of requests by a broker name on this node, for as long as a state lasts,
-/// with the reason and what to do. What only one request is refused for, as a wrong topic, is none.
+/// A condition under which a shard on this node rejects a kind of request for as long as the condition lasts, with the
+/// reason and the remedy. The rejection of a single request, such as for a wrong topic, is not one.
 public record Refusal(Kind kind, String why) {
-    /// Kind of requests that are refused.
+    /// The kind of requests that are rejected.
     public enum Kind {
         /// Every send.
         SENDS,
@@ -36,17 +36,17 @@ public record Refusal(Kind kind, String why) {
         if (timers.index().pendingCount() >= maxDelayed)
             found.add(new Refusal(
                     Kind.SOME_SENDS,
-                    "no delayed message is taken: max-delayed-messages = " + maxDelayed + " wait for their time"));
+                    "delayed messages are rejected: max-delayed-messages = " + maxDelayed + " are pending"));
         int damaged = log.corruptRanges().size();
         if (damaged > 0)
             found.add(new Refusal(
                     Kind.SOME_PULLS,
-                    damaged + " damaged ranges of the log are not served here until another node has repaired them"));
+                    damaged + " corrupt ranges of the log are not served by this node until they are repaired from" + " another node"));
         int files = log.damagedRanges().size() - damaged;
         if (files > 0)
             found.add(new Refusal(
                     Kind.SOME_PULLS,
-                    files + " kept files are damaged: their unreadable messages are not served here until repaired"));
+                    files + " kept files are corrupt: their unreadable messages are not served by this node until" + " they are repaired"));
         return List.copyOf(found);
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Immutable status views of a node for people, metrics and tests. Start with `NodeView`.
-/// Imports no handler: features add their data.
+/// Immutable status views of a node for operators, metrics and tests. Start with `NodeView`. Imports no handler:
+/// features add their own data.
 @NullMarked
 package io.trijet.broker.view;
 

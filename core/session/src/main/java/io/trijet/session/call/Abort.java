@@ -3,7 +3,7 @@ package io.trijet.session.call;
 
 import io.trijet.grpc.wire.Code;
 
-/// The status codes of gRPC itself with which a call can end instead of a response.
+/// gRPC's own status codes, with which a call can end instead of a response.
 public enum Abort {
     INVALID_ARGUMENT(3),
     NOT_FOUND(5),

@@ -5,8 +5,8 @@ import io.trijet.protocol.SignedText;
 import java.util.HashMap;
 import java.util.Optional;
 
-/// Reads the header with which a gRPC client says who it is:
-/// `MQv2-HMAC-SHA1 Credential=user, SignedHeaders=x-mq-date-time, Signature=27AD…`. Pure.
+/// Parses the header with which a gRPC client authenticates: `MQv2-HMAC-SHA1 Credential=user,
+/// SignedHeaders=x-mq-date-time, Signature=27AD…`. Pure.
 final class Authorization {
     private Authorization() {}
 

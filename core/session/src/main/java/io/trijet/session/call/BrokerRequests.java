@@ -16,12 +16,12 @@ import java.util.function.Supplier;
 
 /// Submits requests to the broker on behalf of clients. Owned by the session lane.
 ///
-/// A result is a task of its own on that lane, so no code of a session runs within a handler of the broker, and a
-/// callback that asks again does not grow the stack.
+/// Each result is delivered as a separate task on that lane, so no session code runs inside a broker handler, and a
+/// callback that submits another request does not grow the stack.
 ///
-/// While no leader answers, or a request's outcome is unknown, it is repeated until the client's own deadline: a change
-/// of leader takes a moment and is nobody's error. So a message may be stored twice, as when the client itself sends it
-/// again.
+/// While no leader responds, or a request's outcome is unknown, the request is retried until the client's own deadline:
+/// a leader change is brief and should not surface as an error. A message may therefore be stored twice, as when the
+/// client itself retries.
 public final class BrokerRequests {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 

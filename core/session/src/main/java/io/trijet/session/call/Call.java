@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/// One call of a client, from its headers to its single answer. Owned by the session lane.
+/// One call of a client, from its headers to its single response. Owned by the session lane.
 ///
-/// Its steps run under a guard: one that throws answers the call with an error.
+/// Its steps are guarded: if one throws, the call fails with an error.
 public final class Call {
     /// A client that names no deadline gives up after this time. It is also the default of all official clients.
     public static final long USUAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);

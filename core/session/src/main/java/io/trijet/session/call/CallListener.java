@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.session.call;
 
-/// Takes what the client of one call does. Any thread.
+/// Receives the client's events for one call. Thread-safe.
 public interface CallListener {
     /// One request, which the listener keeps. The next one of a stream waits for `Responder.readNext`.
     void request(byte[] bytes);

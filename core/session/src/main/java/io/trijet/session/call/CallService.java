@@ -3,7 +3,7 @@ package io.trijet.session.call;
 
 import java.util.OptionalLong;
 
-/// What a transport gives its calls to. Any thread.
+/// The service to which a transport passes its calls. Thread-safe.
 @FunctionalInterface
 public interface CallService {
     /// A call begins, before any request of it is read. It may be rejected at once. `timeoutNanos` is how long the

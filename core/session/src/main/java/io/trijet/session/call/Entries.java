@@ -17,6 +17,6 @@ public final class Entries {
         if (count <= MAX_COUNT) return Optional.empty();
         return Optional.of(Statuses.of(
                 Code.BAD_REQUEST,
-                "a call has at most " + MAX_COUNT + " entries, this one has " + count + "; split it"));
+                "a call can have at most " + MAX_COUNT + " entries, this one has " + count + "; split it"));
     }
 }

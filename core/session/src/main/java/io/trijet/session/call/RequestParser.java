@@ -55,7 +55,7 @@ public final class RequestParser {
                 count += countFields(input, field.getMessageType());
                 input.popLimit(outer);
             } else if (!input.skipField(tag)) {
-                throw new InvalidProtocolBufferException("a group ends that has not begun");
+                throw new InvalidProtocolBufferException("end-group tag without a matching start");
             }
         }
         return count;

@@ -4,7 +4,7 @@ package io.trijet.session.call;
 import com.google.protobuf.MessageLite;
 import java.util.List;
 
-/// The way back to the client of one call. Any thread. What comes after the call's end is dropped.
+/// Sends responses to the client of one call. Thread-safe. Anything sent after the call has ended is dropped.
 public interface Responder {
     /// Sends a message, and leaves the call open.
     void send(MessageLite message);

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The lane that owns all sessions and calls of a node, with the broker's clock.
 ///
-/// Nothing on it is replicated state, so an exception fails the call that it works for, and not the node.
+/// It holds no replicated state, so an exception fails only the current call, not the node.
 public final class SessionLane {
     private final Lane lane;
     private final Clock clock;

@@ -4,7 +4,7 @@ package io.trijet.session.call;
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
 
-/// Points in time and durations of gRPC messages, in milliseconds. Pure.
+/// Converts the timestamps and durations of gRPC messages to and from milliseconds. Pure.
 public final class Times {
     private static final int MILLIS = 1000;
     private static final int NANOS_PER_MILLI = 1_000_000;

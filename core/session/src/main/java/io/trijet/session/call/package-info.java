@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// One call of a version 5 client: who makes it, what it may do, until when it wants an answer, and how its
-/// requests reach the broker. Start with `Call`.
+/// One call of a version 5 client: its caller, its permissions, its deadline, and how its requests reach the broker.
+/// Start with `Call`.
 @NullMarked
 package io.trijet.session.call;
 

@@ -31,9 +31,9 @@ import java.util.function.Supplier;
 
 /// The version 5 clients that are registered at this node. Owned by the session lane.
 ///
-/// A client has one session at a node, however many streams and connections it has. Settings on a stream start it, and
-/// so do a consumer's heartbeats and receives, because some clients do not reopen a stream for minutes.
-/// Every call keeps it registered. The broker's registry alone decides when a silent client expires.
+/// A client has one session per node, however many streams and connections it has. Settings on a stream start a
+/// session, and so do a consumer's heartbeats and receives, because some clients do not reopen a stream for minutes.
+/// Every call keeps the session registered. Only the broker's registry decides when an idle client expires.
 public final class Sessions {
     /// A client whose heartbeats go to another node is registered again by its first call after this time.
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(15);

@@ -12,7 +12,7 @@ import io.trijet.shard.timer.DelayLimits;
 import io.trijet.shard.timer.DelayRules;
 import java.util.function.Supplier;
 
-/// Decides what clients are told about retries, sizes and polling (RocketMQ: `GrpcClientSettingsManager`). Pure.
+/// Decides the retry, size and polling settings that are sent to clients (RocketMQ: `GrpcClientSettingsManager`). Pure.
 public record SettingsRules(int maxBodyBytes, Supplier<DelayLimits> delays) {
     private static final int PRODUCER_ATTEMPTS = 3;
     private static final long SHORTEST_PAUSE_MILLIS = 10;

@@ -16,7 +16,7 @@ import io.trijet.shard.timer.WaitingMessage;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Rules for the messages of gRPC clients: which are not stored, and with which code they are refused (RocketMQ:
+/// Validates the messages of gRPC clients, and chooses the code with which an invalid one is rejected (RocketMQ:
 /// `SendMessageActivity`, `GrpcValidator`). Pure.
 public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
     private static final int MAX_PROPERTIES = 128;
@@ -66,7 +66,7 @@ public record MessageRules(Limits limits, Supplier<DelayLimits> delays) {
         if (system.hasLiteTopic())
             return refuse(Code.UNSUPPORTED, "lite topics are not supported: send the message without one");
         if (system.getPriority() < 0)
-            return refuse(Code.BAD_REQUEST, "a priority is 0 or more, was " + system.getPriority());
+            return refuse(Code.BAD_REQUEST, "the priority must be 0 or more, was " + system.getPriority());
         return Optional.empty();
     }
 

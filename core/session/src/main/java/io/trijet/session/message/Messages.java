@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Messages as gRPC clients send and get them, and as the log has them. Pure.
+/// Converts messages between the form that gRPC clients send and receive and the form in the log. Pure.
 public final class Messages {
     /// What users may not set, and do not see (RocketMQ: `MessageConst.STRING_HASH_SET`).
     private static final Set<String> RESERVED = Set.of(

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
-/// Bodies of one answer, inflated: remoting clients compress large ones in a way that not every gRPC client can read. A
-/// few small bodies may inflate to more than a node has memory, so what is left is counted.
+/// Decompresses the bodies of one response: remoting clients compress large bodies in a format that not every gRPC
+/// client can read. A few small bodies can inflate to more than a node's memory, so the remaining budget is tracked.
 public final class PlainBodies {
     static final int MAX_BYTES = 16 << 20;
 

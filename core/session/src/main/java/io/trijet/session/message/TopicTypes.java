@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Types of messages that a topic takes from gRPC clients: those that its attribute `message.type` names,
-/// or all but those with a priority (RocketMQ: `DefaultTopicMessageTypeValidator`). Any thread.
+/// The message types that a topic accepts from gRPC clients: those named by its attribute `message.type`, or by default
+/// all except priority messages (RocketMQ: `DefaultTopicMessageTypeValidator`). Thread-safe.
 public record TopicTypes(Supplier<Catalog> catalog) {
     private static final List<MessageType> MIXED =
             List.of(MessageType.NORMAL, MessageType.FIFO, MessageType.DELAY, MessageType.TRANSACTION);
@@ -31,8 +31,7 @@ public record TopicTypes(Supplier<Catalog> catalog) {
         var why = taken.size() == 1
                 ? "topic " + topic + " has message.type = " + taken.getFirst() + ": the expected type is "
                         + taken.getFirst() + ", but actual type is " + actual
-                : "topic " + topic
-                        + " takes no message with a priority: that needs the attribute message.type=PRIORITY";
+                : "topic " + topic + " does not accept messages with a priority: that requires the attribute" + " message.type=PRIORITY";
         return Optional.of(Statuses.of(Code.MESSAGE_PROPERTY_CONFLICT_WITH_TYPE, why));
     }
 }

@@ -3,7 +3,7 @@ package io.trijet.session.message;
 
 import java.util.Optional;
 
-/// Names a half message by its place, so that any node can decide the transaction. Clients only hand it back.
+/// Identifies a half message by its location, so that any node can decide the transaction. Opaque to clients.
 public record TransactionId(String broker, long queueOffset, long physicalOffset) {
     private static final int PARTS = 3;
 

@@ -26,7 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The calls of consumers about messages that they got: done, later, or never again. Owned by the session lane.
+/// Handles consumers' calls about received messages: acknowledge, change the invisible time, or dead-letter. Owned by
+/// the session lane.
 public record Consuming(BrokerRequests broker, Renewals renewals) {
     /// As a delay level: to the dead-letter queue at once.
     private static final int NEVER_AGAIN = -1;
@@ -77,7 +78,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
                         .result
                         .setStatus(
                                 isSpent
-                                        ? Statuses.of(Code.INVALID_RECEIPT_HANDLE, "the receipt handle is spent")
+                                        ? Statuses.of(Code.INVALID_RECEIPT_HANDLE, "the receipt handle is no longer valid")
                                         : Statuses.of(result));
             }
             then.run();
@@ -92,7 +93,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
     }
 
     private static Status invalid(String handle) {
-        return Statuses.of(Code.INVALID_RECEIPT_HANDLE, "no receipt handle is '" + handle + "'");
+        return Statuses.of(Code.INVALID_RECEIPT_HANDLE, "'" + handle + "' is not a valid receipt handle");
     }
 
     public void changeTime(ChangeInvisibleDurationRequest request, Call call) {
@@ -134,8 +135,8 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
                 call);
     }
 
-    /// A spent handle is as good as success: another consumer got the message, or it was done before. The client asks
-    /// until it gets success, and its next message in order waits for that.
+    /// A stale handle counts as success: another consumer received the message, or it was already handled. The
+    /// client retries until it succeeds, and its next ordered message waits for that.
     private void deadLetter(Held held, Iterator<Request.Encodable> steps, Call call) {
         broker.ask(call, held.handle().broker(), steps.next(), result -> {
             if (result.code() == ResponseCode.SUCCESS && steps.hasNext()) {

@@ -16,7 +16,7 @@ import io.trijet.session.message.PlainBodies;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Answers receives with the result of a pop. Owned by the session lane.
+/// Responds to receives with the result of a pop. Owned by the session lane.
 record Deliverer(SessionLane lane, Renewals renewals) {
     private static final Status NOTHING = Statuses.of(Code.MESSAGE_NOT_FOUND, "no new message");
 

@@ -5,8 +5,8 @@ import io.trijet.protocol.Result;
 import io.trijet.protocol.message.ReceiptHandle;
 import java.util.Optional;
 
-/// The receipt handle that gRPC clients hand back: that of the remoting protocol, and where the message stands, so
-/// that it can go to the dead letters.
+/// The receipt handle of gRPC clients: that of the remoting protocol plus the message's location, which is needed to
+/// dead-letter it.
 record Handle(
         long poppedMillis, long invisibleMillis, String broker, int queueId, long queueOffset, long physicalOffset) {
     String write() {

@@ -7,7 +7,7 @@ import io.trijet.protocol.body.BatchAck;
 import java.util.BitSet;
 import java.util.Optional;
 
-/// A message that a consumer of a group has and did not acknowledge.
+/// A message that a consumer of a group has received and not acknowledged.
 record Held(String group, String topic, Handle handle) {
     /// Empty if the text is no receipt handle.
     static Optional<Held> of(Resource group, Resource topic, String handle) {

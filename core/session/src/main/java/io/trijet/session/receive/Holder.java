@@ -5,8 +5,8 @@ import io.trijet.session.call.Caller;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/// A push consumer as one of its connections to this node shows it: the messages that it was sent there, and when it
-/// was last known to be alive. Owned by the session lane.
+/// A push consumer as seen on one of its connections to this node: the messages sent to it there, and when it was last
+/// known to be alive. Owned by the session lane.
 final class Holder {
     /// A consumer whose connection has closed has this long to register again, at any node. Clients send a heartbeat
     /// every 10 s.

@@ -7,10 +7,10 @@ import io.trijet.session.call.SessionLane;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// The receive of a simple consumer, which takes messages from the first broker name that has some. Owned by the
-/// session lane.
+/// The receive of a simple consumer, which takes messages from whichever shard has some first. Owned by the session
+/// lane.
 ///
-/// It is answered once. Messages that come after that are released.
+/// It gets one response. Messages that arrive after that are released.
 record MultiShardReceive(Receive receive, SessionLane lane, BrokerRequests broker, Deliverer deliverer) {
     /// A broker name that has no leader does not keep the consumer from the others.
     private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

@@ -8,7 +8,7 @@ import io.trijet.protocol.body.Subscription;
 import io.trijet.session.call.Call;
 import java.util.concurrent.TimeUnit;
 
-/// One call for messages: until when it waits for them, and how long they are then invisible to other consumers.
+/// One receive call: how long it waits for messages, and how long they are then invisible to other consumers.
 record Receive(ReceiveMessageRequest request, Call call, long invisibleMillis, long endNanos) {
     private static final int ALL_QUEUES = -1;
 

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// The calls of consumers that want messages. Owned by the session lane.
+/// Handles consumers' receive calls. Owned by the session lane.
 ///
-/// A push consumer asks each broker name by itself, all at once, and waits there. A simple consumer asks one after the
-/// other: it gets what its topic has at any of them.
+/// A push consumer polls every shard itself, in parallel, and waits on each. A simple consumer polls one after another,
+/// so it is given the topic's messages from any shard.
 public final class Receiving {
     /// What a push consumer gets is its own for so long. If a node dies with the answer, it comes again after that.
     static final long GIVEN_MILLIS = 20_000;

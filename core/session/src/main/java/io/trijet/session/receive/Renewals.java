@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Keeps the messages that this node sent to push consumers invisible while these work on them (RocketMQ:
+/// Keeps the messages that this node sent to push consumers invisible while they are being processed (RocketMQ:
 /// `DefaultReceiptHandleManager`). Owned by the session lane.
 ///
-/// The node that served the receive renews, for as long as the consumer is registered in its group at any node. A
-/// renewal keeps the receipt handle, so the consumer can acknowledge at any node; the next renewal then finds the
-/// handle spent, and is the last.
+/// The node that served the receive renews for as long as the consumer is registered in its group on any node. A
+/// renewal keeps the receipt handle, so the consumer can acknowledge on any node; the next renewal then finds the
+/// handle stale, and renewing stops.
 public final class Renewals {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 

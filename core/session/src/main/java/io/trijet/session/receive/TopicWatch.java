@@ -10,10 +10,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Receives of one consumer group that wait for messages of a topic, wherever they lie. Owned by the session lane.
+/// The receives of one consumer group that wait for messages of a topic on any shard. Owned by the session lane.
 ///
-/// However many wait, each broker name is asked once whether it has something, and one receive goes there when it
-/// does. Each that finds messages sends two more after it, so that many messages wake many and one message wakes one.
+/// However many are waiting, each shard gets one request for a notification, and one receive is sent there when it has
+/// messages. Each receive that finds messages wakes two more, so many messages wake many receives and one message wakes
+/// one.
 final class TopicWatch {
     private static final long POLL_MILLIS = 2500;
     private static final int FOLLOWERS = 2;
@@ -22,7 +23,7 @@ final class TopicWatch {
     private static final int MISSES = 3;
 
     private static final long PAUSE_MILLIS = 100;
-    /// A broker name that refuses is asked again after this time.
+    /// A shard that rejects the request is retried after this time.
     private static final long REFUSED_MILLIS = 1000;
 
     /// Knowledge of one broker name. `isAsked`: it will say when it has something, and until then it has nothing.

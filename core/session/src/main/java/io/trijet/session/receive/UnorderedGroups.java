@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Warns of consumer groups that receive a FIFO topic without order. A group that its first consumer created is one,
-/// and nothing else shows it: messages of a message group just overtake each other.
+/// Warns of consumer groups that receive a FIFO topic without ordering. A group created by its first consumer is
+/// unordered, and nothing else reveals it: messages of a message group simply overtake each other.
 ///
-/// The session lane adds; any thread may ask.
+/// Written by the session lane; readable from any thread.
 public final class UnorderedGroups {
     private static final Logger LOG = LoggerFactory.getLogger(UnorderedGroups.class);
     private static final int MAX_COUNT = 20;
@@ -59,7 +59,6 @@ public final class UnorderedGroups {
     }
 
     private static String warning(Pair pair) {
-        return "consumer group " + pair.group + " receives the FIFO topic " + pair.topic
-                + " without order: run 'trijet group create " + pair.group + " --ordered' and restart its consumers";
+        return "consumer group " + pair.group + " receives the FIFO topic " + pair.topic + " without ordering: run 'trijet group create " + pair.group + " --ordered' and restart its consumers";
     }
 }

@@ -9,7 +9,7 @@ import io.trijet.session.call.Caller;
 import java.util.Comparator;
 import java.util.List;
 
-/// Addresses in a route, as each kind of client understands them. Pure.
+/// The addresses in a route, in the form that each kind of client understands. Pure.
 final class RouteEndpoints {
     private RouteEndpoints() {}
 

@@ -31,10 +31,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Topic routes for clients that reach every queue at every node. Owned by the session lane.
+/// Topic routes for clients that can reach every queue on every node. Owned by the session lane.
 ///
-/// All queues have the same addresses, those of all nodes: so a client whose node dies goes on at another one, and
-/// never needs to know who leads. Behind a load balancer they have the address that the client was given.
+/// Every queue has the addresses of all nodes, so a client whose node fails continues on another one and never needs to
+/// know the leader. Behind a load balancer, every queue has the address that the client was configured with.
 public final class Routes {
     private static final long FRESH_NANOS = 2_000_000_000L;
     private static final int MAX_KEPT = 10_000;

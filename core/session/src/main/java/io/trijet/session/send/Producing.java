@@ -30,7 +30,7 @@ import io.trijet.session.route.Routes;
 import java.util.ArrayDeque;
 import java.util.Optional;
 
-/// The calls of producers that store messages and decide transactions. Owned by the session lane.
+/// Handles producers' calls that store messages and decide transactions. Owned by the session lane.
 public final class Producing {
     /// The broker chooses among its queues.
     private static final int ANY_QUEUE = -1;
@@ -122,8 +122,7 @@ public final class Producing {
                             ? found.status()
                             : Statuses.of(
                                     Code.FORBIDDEN,
-                                    "topic " + batch.topic()
-                                            + " has no writable queue: see its permission, and the broker names that wipeWritePerm closed"));
+                                    "topic " + batch.topic() + " has no writable queue: check its permission, and whether wipeWritePerm has closed its" + " broker names"));
             call.post(then);
             return;
         }
@@ -144,7 +143,7 @@ public final class Producing {
     public void endTransaction(EndTransactionRequest request, Call call) {
         var id = TransactionId.read(request.getTransactionId());
         if (id.isEmpty()) {
-            call.reject(Code.INVALID_TRANSACTION_ID, "no transaction is '" + request.getTransactionId() + "'");
+            call.reject(Code.INVALID_TRANSACTION_ID, "'" + request.getTransactionId() + "' is not a valid transaction id");
             return;
         }
         int outcome = switch (request.getResolution()) {

@@ -15,8 +15,8 @@ import java.util.LinkedHashSet;
 
 /// Cancels delayed messages. Owned by the session lane.
 ///
-/// A client that received no answer has sent its message again, perhaps to another broker name. So the others are
-/// asked for duplicates, one after the other: most clusters have few.
+/// A client that received no response may have sent its message again, possibly to another shard. The other shards are
+/// therefore searched for duplicates, one after another, since most clusters have few.
 public record Recalling(BrokerRequests broker) {
     public void recall(RecallMessageRequest request, Call call) {
         var handle = RecallHandle.decode(request.getRecallHandle());

@@ -23,8 +23,8 @@ import java.util.OptionalInt;
 
 /// Consecutive messages of one call that are stored in one record of one queue. Owned by the session lane.
 ///
-/// They have the same topic, message group and encoding, and all get the first one's time of birth. A delayed or
-/// transactional message, and one with a priority, is alone in its batch.
+/// They have the same topic, message group and encoding, and all get the first one's born timestamp. A delayed,
+/// transactional or priority message is alone in its batch.
 final class SendBatch {
     /// A message with the properties that are stored, and its entry in the response.
     record Part(Message message, MessageProperties properties, SendResultEntry.Builder entry) {

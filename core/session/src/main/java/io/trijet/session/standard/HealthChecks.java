@@ -10,14 +10,14 @@ import io.trijet.session.call.Method;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// Answers gRPC's health checks as `/health/ready` does. Owned by the session lane.
+/// Responds to gRPC health checks as `/health/ready` does. Owned by the session lane.
 public record HealthChecks(BooleanSupplier isReady) {
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     public void check(HealthCheckRequest request, Call call) {
         if (call.method() == Method.WATCH) watch(request, call, HealthCheckResponse.getDefaultInstance());
         else if (isKnown(request)) call.answer(status(request));
-        else call.reject(Code.NOT_FOUND, "there is no service " + request.getService());
+        else call.reject(Code.NOT_FOUND, "unknown service " + request.getService());
     }
 
     private void watch(HealthCheckRequest request, Call call, HealthCheckResponse sent) {

@@ -9,7 +9,7 @@ import io.trijet.session.call.Method;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Answers gRPC's reflection requests from the schema of the port's methods. Pure.
+/// Responds to gRPC reflection requests from the schema of the port's methods. Pure.
 public final class Schema {
     private Schema() {}
 

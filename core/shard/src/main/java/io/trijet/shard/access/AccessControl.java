@@ -42,17 +42,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The one place that decides whether a client's request is served (RocketMQ: `AuthenticationPipeline`,
+/// The single place that authenticates and authorizes a client's request (RocketMQ: `AuthenticationPipeline`,
 /// `AuthorizationPipeline`).
 ///
-/// Any thread. Asked once, at the node at which the request enters the cluster: what is handed over to another
-/// member, or waits, was admitted before. Decides by the users and policies that are safe, as all members know
-/// them.
+/// Thread-safe. Called once, on the node where the request enters the cluster: a forwarded or parked request has
+/// already been admitted. Decides by the users and policies that are safe, which are the same on all members.
 public final class AccessControl {
     /// A field of ours in answers.
     private static final String DENIED = "trijetDenied";
 
-    private static final String UNKNOWN_USERS = "the node does not know the cluster's users yet: wait";
+    private static final String UNKNOWN_USERS = "the node has not loaded the cluster's users yet: wait";
 
     private final AccessSettings settings;
     private final SharedCatalog catalog;
@@ -101,8 +100,7 @@ public final class AccessControl {
                 && table().users().isEmpty()
                 && level.refusal("users").isEmpty();
         return awaitsFirst
-                ? Optional.of("the cluster has no user yet: the leader of the first broker name creates the one of its"
-                        + " first-user-file")
+                ? Optional.of("the cluster has no user yet: the leader of the first broker name creates one from its" + " first-user-file")
                 : Optional.empty();
     }
 
@@ -224,7 +222,7 @@ public final class AccessControl {
         log.denied(request.user(), request.command().code(), request.remote(), why, false);
     }
 
-    /// Tells that a file in this node's data directory set a super user.
+    /// Logs that a super user was set from a file in this node's data directory.
     public void recovered(String user) {
         AccessLog.recovered(user);
     }
@@ -283,7 +281,7 @@ public final class AccessControl {
         if (!knowsUsers()) return Optional.of(UNKNOWN_USERS);
         var user = table().user(given.user());
         boolean isKnown = user != null && user.isEnabled() && signatures.isSecretOf(user, given.secret());
-        if (user == null || !isKnown) return Optional.of("there is no such user, or its secret is another one");
+        if (user == null || !isKnown) return Optional.of("the user does not exist, or the secret is wrong");
         return user.isSuper()
                 ? Optional.empty()
                 : refusal("User:" + user.name(), table().effectiveAcl(user.name()), needed, host);
@@ -344,8 +342,7 @@ public final class AccessControl {
         if (!user.isEnabled()) return Optional.of("User:" + user.name() + " is disabled.");
         if (!signatures.canOpen(user))
             return Optional.of(
-                    "the secret of User:" + user.name()
-                            + " was stored under another key: start the node with the secret-file of that time, or set it anew");
+                    "the secret of User:" + user.name() + " was stored under a different key: start the node with the secret-file used then, or" + " set a new secret");
         return signatures.find(user, isRight).isPresent() ? Optional.empty() : Optional.of("check signature failed.");
     }
 

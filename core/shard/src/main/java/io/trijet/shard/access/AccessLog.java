@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs who was denied what, and, as an audit, who changed what. Any thread.
+/// Logs denied requests and, as an audit trail, changes, each with its user. Thread-safe.
 ///
-/// A client can cause any number of denials: `MOST_IN_A_PERIOD` lines of them are written in each period, and then how
-/// many were left out. Audited actions are all written.
+/// A client can cause any number of denials, so each period logs at most `MOST_IN_A_PERIOD` of them, followed by the
+/// number suppressed. Audited actions are always logged.
 final class AccessLog {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLog.class);
     /// A name of its own, so that it can be sent to a file of its own.
@@ -63,7 +63,7 @@ final class AccessLog {
         long end = periodEndNanos.get();
         if (now - end >= 0 && periodEndNanos.compareAndSet(end, now + PERIOD_NANOS)) {
             long leftOut = inPeriod.getAndSet(0) - MOST_IN_A_PERIOD;
-            if (leftOut > 0) LOG.warn("denials left out of this log={}", leftOut);
+            if (leftOut > 0) LOG.warn("denials omitted from this log={}", leftOut);
         }
         return inPeriod.getAndIncrement() < MOST_IN_A_PERIOD;
     }
@@ -78,7 +78,7 @@ final class AccessLog {
         AUDIT.info("user={} request=\"{}\" remote={}", user, what, host);
     }
 
-    /// Written whatever the settings: whoever has the machine took the place of the super user.
+    /// Logged regardless of the settings: someone with access to the machine has acted as the super user.
     static void recovered(String user) {
         LOG.warn("super user set by a file in the data directory name={}", user);
         AUDIT.info("user={} request=\"super user set by a file in the data directory\" remote=-", user);

@@ -8,10 +8,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Which users signed with the new and with the former secret at this node, while their secrets are rotated. Any
-/// thread.
+/// Tracks which users signed with the new and with the previous secret on this node during a rotation. Thread-safe.
 ///
-/// Kept until the cluster knows it. Noted once in `STEP_MILLIS`, so that a busy user costs next to nothing.
+/// An entry is kept until the cluster has recorded it. It is updated once per `STEP_MILLIS`, so a busy user costs
+/// almost nothing.
 public final class RotatedSecrets {
     public static final long STEP_MILLIS = 60_000;
     /// In one report, which must fit into one record.

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/// Opened secrets of the users that sent requests, ready to check signatures. Any thread.
+/// The decrypted secrets of the users that have sent requests, ready for verifying signatures. Thread-safe.
 ///
-/// A user has two of them while its secret is rotated, and either is right.
+/// During a rotation a user has two secrets, and both are valid.
 final class Signatures {
     /// Without a signature the secret was sealed with another key, or there is none.
     private record Opened(User user, Optional<RequestSignature> newest, Optional<RequestSignature> former) {}

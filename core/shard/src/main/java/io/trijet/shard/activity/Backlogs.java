@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// What the consumer groups have yet to consume on each replica of this node, as it was last counted. Counting takes
-/// time for each offset, so it is done off the lanes, from the node's view. Any thread.
+/// The consumer groups' backlog on each replica of this node, as last computed. The cost grows with the number of
+/// offsets, so it is computed off the lanes, from the node's view. Thread-safe.
 public final class Backlogs {
     /// The group has been at `queueOffset` for so long, although messages wait there.
     public record Standstill(long queueOffset, long millis) {}

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// The last events that this node has seen since it started, for operators. Any thread.
+/// The most recent events on this node since startup, for operators. Thread-safe.
 public final class NodeEvents {
     /// Events that read the same are one if they lie so close.
     public static final long SAME_WITHIN_MILLIS = 5_000;

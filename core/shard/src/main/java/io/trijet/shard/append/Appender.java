@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Appends records on the leader in its current term, and reports each one's outcome to its listener.
 ///
-/// Owned by the shard's lane. Open from the time the new leader has read the tail of the log until it stops
-/// leading.
+/// Owned by the shard's lane. Open from the time the new leader has read the tail of the log until it loses leadership.
 public final class Appender {
     private static final long WRONG_MILLIS = 60_000;
 
@@ -96,7 +95,7 @@ public final class Appender {
     /// `PendingAppends.hasRoom`. The listener is never called before this returns.
     public long append(RecordKind kind, int payloadBytes, Log.Payload payload, AppendListener waiter) {
         assert lane.isCurrent();
-        assert isOpen() : "append while not leading";
+        assert isOpen() : "append while not the leader";
         appendCount++;
         long end;
         try {
@@ -115,7 +114,7 @@ public final class Appender {
     /// connected that could make it safe. The caller has checked `isLeading` and `PendingAppends.hasRoom`.
     public void whenSafe(AppendListener waiter) {
         assert lane.isCurrent();
-        assert open : "nothing is told while not leading";
+        assert open : "nothing is reported while not the leader";
         if (log.end() <= replication.safeEnd()) {
             waiter.told(AppendOutcome.SAFE);
         } else if (replication.acknowledgement() == Acknowledgement.STORED_ONLY) {
@@ -181,8 +180,8 @@ public final class Appender {
         });
     }
 
-    /// Not in `raft`, where every record is decided: it becomes safe, or this node loses its leadership. Until then
-    /// nothing certain can be told, and a client that is patient enough is told the truth.
+    /// No timeout in `raft`, where every record is decided: it becomes safe, or this node loses leadership. Until
+    /// then the outcome is uncertain, and a client that waits long enough receives the real one.
     private void setAlarm() {
         if (mode == ReplicationMode.RAFT || alarm != null || waiting.count() == 0) return;
         alarm = lane.at(waiting.firstDeadlineNanos(), this::expire);
@@ -194,7 +193,7 @@ public final class Appender {
         setAlarm();
     }
 
-    /// Tells whether the own disk or the replica is late.
+    /// Determines whether the local disk or the replica is late.
     private AppendOutcome lateness(long end) {
         boolean persisted = log.persistedEnd() >= end;
         return mode == ReplicationMode.SYNC && persisted ? AppendOutcome.REPLICA_TIMEOUT : AppendOutcome.FLUSH_TIMEOUT;

@@ -33,12 +33,13 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Moves the oldest kept messages to the archive once they take too much room, and drops there what is too old.
+/// Moves the oldest kept messages to the archive once they take too much space, and drops expired ones from the
+/// archive.
 ///
-/// Owned by the shard's lane. The leader logs the name of an object as released, stores a file in it, and then logs
-/// that the archive has the file. Only once that is safe do replicas let go of their own copies (`KeptArchive`), each
-/// when it has seen the object. So whatever fails, and whoever dies, the log names every object that the shard has
-/// stored, and `ObjectDeleter` deletes those that have no file.
+/// Owned by the shard's lane. The leader logs an object's name as released, uploads a file to that object, and then
+/// logs that the archive has the file. Only once that is safe do replicas delete their local files (`KeptArchive`),
+/// each after it has seen the object. So after any failure the log names every object that the shard has stored, and
+/// `ObjectDeleter` deletes those that belong to no file.
 ///
 /// Below feature level 4 nothing can be released: files are stored, and none is dropped or deleted.
 public final class Archiver {
@@ -123,7 +124,7 @@ public final class Archiver {
                 && sources.leadership.isTermSafe()
                 && sources.level.current() >= FeatureLevel.ARCHIVE;
         if (!leads) return;
-        // A replica with another archive would give up its copy of a file that it cannot read there.
+        // A replica with a different archive would delete its local copy of a file that it cannot read there.
         if (sources.retention.agreement().hasOneArchive()) storeNext(objects.get());
         if (!isDue || !canRelease()) return;
         dropUnserved();
@@ -193,7 +194,7 @@ public final class Archiver {
         boolean isFull = files >= MOST_FILES;
         if (isFull && !isFullTold)
             logger.error(
-                    "the archive has {} files of {}, and takes no more: lower the retention of topics",
+                    "the archive has {} files of {} and accepts no more: lower the retention of topics",
                     files,
                     context.name());
         isFullTold = isFull;
@@ -233,7 +234,7 @@ public final class Archiver {
                 boolean leads = sources.appender.isOpen() && sources.appender.leadsFrom() == leadsFrom;
                 if (isWhole && leads) tell(upload, name, newestMillis);
                 else if (isWhole) isStoring = false;
-                else failed(new IOException("it has " + bytes + " bytes there"));
+                else failed(new IOException("the archived object has " + bytes + " bytes"));
             }
 
             @Override
@@ -245,7 +246,7 @@ public final class Archiver {
                 if (hasFailed) return;
                 hasFailed = true;
                 logger.warn(
-                        "messages stay on the nodes' disks, because the archive does not take them: {} broker={} object={}",
+                        "messages stay on the nodes' disks because the upload to the archive failed: {}" + " broker={} object={}",
                         why.getMessage(),
                         context.name(),
                         name);
@@ -260,7 +261,7 @@ public final class Archiver {
         var covered = sources.machine.state().archived().tailMap(file.from() + 1).values().stream()
                 .filter(file::covers);
         release(covered.toList());
-        // Posted: the state becomes safe after the listeners of its records have heard.
+        // Posted, because the state becomes safe only after the listeners of its records have been notified.
         boolean isProposed = sources.machine.propose(
                 new StateChange.FileArchived(file),
                 _ -> context.lane().post(() -> {
@@ -296,7 +297,7 @@ public final class Archiver {
                 .limit(ObjectDeleter.MAX_OBJECTS)
                 .toList();
         if (files.isEmpty()) return;
-        logger.info("archived messages are too old broker={} files={}", context.name(), files.size());
+        logger.info("archived messages expired broker={} files={}", context.name(), files.size());
         release(files);
         sources.machine.propose(
                 new StateChange.FilesDropped(

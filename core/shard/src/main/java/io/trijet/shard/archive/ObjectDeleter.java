@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// Deletes the objects that a shard has released, once the grace period has passed.
 ///
 /// Owned by the shard's lane, and used on the leader. It never lists the archive: it deletes only names that the
-/// shard's own log has as released, and of those none that came with a restored backup.
+/// shard's own log marks as released, except those that came with a restored backup.
 final class ObjectDeleter {
     private static final Logger logger = LoggerFactory.getLogger(ObjectDeleter.class);
 
@@ -56,7 +56,7 @@ final class ObjectDeleter {
                 delete(archive, object, done);
             } else {
                 logger.info(
-                        "an object of the cluster that was backed up is no longer needed here, and stays object={}",
+                        "an object of the backed-up cluster is no longer needed here, and is not deleted" + " object={}",
                         object);
                 done.add(object);
             }
@@ -98,7 +98,7 @@ final class ObjectDeleter {
             // It stays released, and is in a later round.
             @Override
             public void failed(IOException why) {
-                logger.warn("the archive does not delete {}: {} broker={}", object, why.getMessage(), context.name());
+                logger.warn("cannot delete {} from the archive: {} broker={}", object, why.getMessage(), context.name());
                 if (--unanswered == 0) forget(done);
             }
         });

@@ -6,8 +6,8 @@ import java.util.random.RandomGenerator;
 
 /// Names of a shard's objects in the archive: `cluster id/broker name/from-to-random`. Pure.
 ///
-/// No name is used for two files, or again after its deletion was requested: such a request may arrive late, and must
-/// never meet an object that is needed.
+/// A name is never used for two files, nor reused after its deletion was requested: the delete request may arrive late,
+/// and must never hit an object that is needed.
 record ObjectNames(String prefix) {
     static ObjectNames of(String clusterId, String shard) {
         return new ObjectNames(clusterId + "/" + shard + "/");

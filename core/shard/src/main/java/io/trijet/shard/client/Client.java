@@ -13,8 +13,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// One registered client, as its latest heartbeat described it: its producer groups, and its place in each consumer
-/// group by the group's name. Every heartbeat carries everything.
+/// One registered client, as its latest heartbeat described it: its producer groups, and its membership in each
+/// consumer group, by group name. Every heartbeat carries the full state.
 public record Client(
         String id,
         Address address,

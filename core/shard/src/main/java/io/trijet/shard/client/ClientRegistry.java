@@ -28,10 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// The clients connected to this node, with their producer and consumer groups (RocketMQ: `ProducerManager`,
 /// `ConsumerManager`).
 ///
-/// Owned by the shard's lane. A registration lives as long as its connection, and at most `expiry` after its
-/// latest heartbeat. Two connections of one client are two registrations and one name. Methods that change
-/// something return the consumer groups whose members or subscriptions are not what they were: their members
-/// must hear of it.
+/// Owned by the shard's lane. A registration lives as long as its connection, and at most `expiry` after its latest
+/// heartbeat. Two connections of one client are two registrations with one name. Mutating methods return the consumer
+/// groups whose members or subscriptions changed, whose members must be notified.
 public final class ClientRegistry {
     /// Tags of one subscription.
     static final int MAX_TAGS = 1024;
@@ -40,7 +39,7 @@ public final class ClientRegistry {
     public record Limits(int clients, int groupsPerClient, int subscriptionsPerGroup, long bytes, long expiryNanos) {
         public Limits {
             if (clients < 1 || groupsPerClient < 1 || subscriptionsPerGroup < 1 || bytes < 1 || expiryNanos < 1) {
-                throw new IllegalArgumentException("limits of clients must be positive");
+                throw new IllegalArgumentException("client limits must be positive");
             }
         }
 
@@ -72,7 +71,7 @@ public final class ClientRegistry {
 
     private final Supplier<Limits> limits;
     private final Map<Connection, Entry> entries = new LinkedHashMap<>();
-    /// The same, for whoever looks at them later.
+    /// The same entries, as a snapshot for later readers.
     private PersistentMap<Long, Entry> registered = PersistentMap.empty();
     private long count;
     private final TreeMap<String, Set<Connection>> consumers = new TreeMap<>();
@@ -89,7 +88,7 @@ public final class ClientRegistry {
         this.limits = limits;
     }
 
-    /// Hears of each registration that is not what it was; null for one that is gone. One listener.
+    /// Sets the single listener for changed registrations; it receives null for a removed one.
     public void onChange(BiConsumer<Connection, @Nullable Client> newListener) {
         listener = newListener;
     }
@@ -178,7 +177,7 @@ public final class ClientRegistry {
         return Collections.unmodifiableSortedSet(producers.navigableKeySet());
     }
 
-    /// All clients as they are registered now, in the order they came. Immutable and for any thread; not a copy.
+    /// A snapshot of all registered clients, in registration order. Immutable and thread-safe; not a copy.
     public Collection<Entry> registered() {
         return registered.values();
     }
@@ -237,13 +236,13 @@ public final class ClientRegistry {
         var client = client(connection);
         var membership = client == null ? null : client.memberships().get(group);
         if (membership == null)
-            throw new AssertionError(connection.remote() + " is linked to " + group + " without a place");
+            throw new AssertionError(connection.remote() + " is linked to " + group + " without a membership");
         return membership;
     }
 
     private @Nullable String excess(Connection connection, Client client) {
         if (!entries.containsKey(connection) && entries.size() >= limits.get().clients) {
-            return "this node has max-clients = " + limits.get().clients + " clients registered";
+            return "this node has reached max-clients = " + limits.get().clients + " registered clients";
         }
         int groups = client.memberships().size() + client.producerGroups().size();
         if (groups > limits.get().groupsPerClient) {
@@ -259,8 +258,7 @@ public final class ClientRegistry {
                 int tags = Math.max(
                         subscription.tags().size(), subscription.tagHashes().size());
                 if (tags > MAX_TAGS) {
-                    return tags + " tags in one subscription of group " + membership.group() + ", at most " + MAX_TAGS
-                            + " are kept";
+                    return tags + " tags in one subscription of group " + membership.group() + ", the maximum is " + MAX_TAGS;
                 }
             }
         }

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Clients registered on other nodes, by node and by the name of their connection there.
 ///
-/// Owned by the first shard's lane. Methods that change something return the consumer groups that are not what
-/// they were.
+/// Owned by the first shard's lane. Mutating methods return the consumer groups that changed.
 public final class RemoteClients {
     private record Place(NodeId node, String connection) {}
 

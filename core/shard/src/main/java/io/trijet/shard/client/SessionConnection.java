@@ -4,8 +4,8 @@ package io.trijet.shard.client;
 import io.trijet.protocol.message.StoredMessage;
 import io.trijet.shard.request.ValueConnection;
 
-/// A version 5 client as the registry knows it. It is not a socket: it has any number of connections, and gets
-/// commands on a stream, if it has one. Any thread.
+/// A version 5 client as the registry sees it. It is not a socket: it has any number of connections, and receives
+/// commands on a stream if it has one. Thread-safe.
 public interface SessionConnection extends ValueConnection {
     /// Asks the producer for the outcome of a transaction. The half message's bytes are the callee's.
     void check(String brokerName, StoredMessage half);

@@ -7,6 +7,6 @@ public enum AccessMode {
     DISABLED,
     /// They are served and logged: to see what would fail before it does.
     PERMISSIVE,
-    /// They are refused.
+    /// They are rejected.
     ENFORCING
 }

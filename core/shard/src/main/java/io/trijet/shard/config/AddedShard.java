@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// A shard that the cluster got after it was formed.
+/// A shard that was added after the cluster was formed.
 ///
-/// `founders` are the data directories that may vote in it from the start, by the numbers of their nodes; none until
-/// every node has the shard. One that replaces such a directory may have forgotten a vote, and learns first.
+/// `founders` are the data directories that may vote in it from the start, by node number; empty until every node has
+/// the shard. A directory that replaces one of them may have lost a vote, and starts as a learner.
 ///
 /// As text: `broker=stage,number:directory id/...,name`.
 public record AddedShard(String name, Stage stage, SortedMap<Integer, String> founders) {
@@ -18,7 +18,7 @@ public record AddedShard(String name, Stage stage, SortedMap<Integer, String> fo
 
     /// In this order, and never back.
     public enum Stage {
-        /// Each node opens a log for it. Clients do not hear of it.
+        /// Each node opens a log for it. It is not advertised to clients.
         COMING,
         /// Consumers may read its queues, producers do not know them yet: so nobody misses the first messages.
         READABLE,

@@ -5,7 +5,7 @@ import io.trijet.shard.config.AddedShard.Stage;
 import java.util.List;
 import java.util.Optional;
 
-/// The shards that the cluster got since it was formed, as a process sees them that has `shards`. Any thread.
+/// The shards added since the cluster was formed, as seen by a process that has `shards`. Thread-safe.
 public record AddedShards(List<String> shards, ClusterNodes nodes) {
     /// Empty for a shard that the cluster was formed with.
     public Optional<AddedShard> of(int shardNumber) {
@@ -14,12 +14,12 @@ public record AddedShards(List<String> shards, ClusterNodes nodes) {
         return Optional.empty();
     }
 
-    /// Whether clients do not hear of the shard yet: some node may not have it.
+    /// Whether the shard is still hidden from clients, because some node may not have it.
     public boolean isComing(int shardNumber) {
         return of(shardNumber).filter(shard -> shard.stage() == Stage.COMING).isPresent();
     }
 
-    /// All shards that clients hear of.
+    /// All shards that are advertised to clients.
     public List<String> open() {
         if (nodes.list().added().isEmpty()) return shards;
         var coming = nodes.list().shards(Stage.COMING);

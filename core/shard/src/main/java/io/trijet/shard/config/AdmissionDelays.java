@@ -3,8 +3,8 @@ package io.trijet.shard.config;
 
 import java.time.Duration;
 
-/// Times that the reasons to refuse or accept clients must last before a node does it;
-/// only time in which this node ran counts. `meet` is the time that a new node has to reach its first majority.
+/// How long a reason to reject or accept clients must persist before a node acts on it; only time during which this
+/// node was running counts. `meet` is the time that a new node has to reach its first majority.
 public record AdmissionDelays(Duration shut, Duration open, Duration meet) {
     private static final Duration CEILING = Duration.ofMinutes(1);
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.config;
 
-/// Automatic creation at first use: of a topic by a send, with `topicQueues` at most,
-/// and of a consumer group by its consumer.
+/// Automatic creation on first use: of a topic by a send, with at most `topicQueues` queues, and of a consumer group by
+/// its consumer.
 public record AutoCreation(boolean topics, boolean groups, int topicQueues) {
     public static AutoCreation defaults() {
         return new AutoCreation(true, true, 8);

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The nodes of this node's cluster as they are now: those that it was configured for, until it hears a list.
+/// The current nodes of this node's cluster: the configured ones, until it receives a node list.
 ///
-/// Any thread may ask. It changes before the node starts, and then on the first shard's lane.
+/// Readable from any thread. Updated before the node starts, and afterwards on the first shard's lane.
 public final class ClusterNodes {
     private final List<Member> configured;
     private volatile Known known;
@@ -44,7 +44,7 @@ public final class ClusterNodes {
                 new Address(address.host(), nameServer));
     }
 
-    /// The list that was heard last.
+    /// The most recently received list.
     public NodeList list() {
         return known.list();
     }

@@ -4,48 +4,47 @@ package io.trijet.shard.config;
 import java.time.Duration;
 import java.util.Locale;
 
-/// Table of a broker's limits and intervals: the default of each, the highest value, and the meaning of those that
-/// the configuration has a key for.
+/// The table of a broker's limits and intervals: the default and maximum of each, and a description of those that have
+/// a configuration key.
 ///
-/// A request above a limit is refused with the limit's name. The least is 1.
+/// A request that exceeds a limit is rejected with the limit's name. The minimum is 1.
 public enum Limit {
-    MAX_TOPICS(50_000, 1_000_000, "topics, with the retry topic that each consumer group has"),
-    MAX_QUEUES_PER_TOPIC(1024, 65_536, "queues of a topic"),
+    MAX_TOPICS(50_000, 1_000_000, "topics, including the retry topic of each consumer group"),
+    MAX_QUEUES_PER_TOPIC(1024, 65_536, "queues per topic"),
     MAX_SUBSCRIPTION_GROUPS(20_000, 1_000_000, "consumer groups"),
-    MAX_KEY_VALUES(10_000, 1_000_000, "key values of the name server"),
-    MAX_SETTINGS(20_000, 1_000_000, "settings that were changed while the cluster runs, of all users and topics"),
+    MAX_KEY_VALUES(10_000, 1_000_000, "key-value entries of the name server"),
+    MAX_SETTINGS(20_000, 1_000_000, "settings changed while the cluster runs, over all users and topics"),
     MAX_FOREIGN_BROKERS(100, 10_000, "brokers of other clusters that are registered with this node"),
-    MAX_FOREIGN_TOPICS(100_000, 1_000_000, "their topics, counted for each broker name"),
+    MAX_FOREIGN_TOPICS(100_000, 1_000_000, "topics of those brokers, counted once per broker name"),
     MAX_CONSUMER_OFFSETS(250_000, 10_000_000, "offsets of all consumer groups in the queues of one broker name"),
     MAX_QUEUE_LOCKS(250_000, 10_000_000, "queues of one broker name locked for ordered consumers"),
-    MAX_UNACKNOWLEDGED_COUNT(100_000, 10_000_000, "sends that wait to be acknowledged, per broker name"),
+    MAX_UNACKNOWLEDGED_COUNT(100_000, 10_000_000, "sends waiting for acknowledgement, per broker name"),
     MAX_UNACKNOWLEDGED_BYTES(256L << 20, "memory for these sends"),
-    MAX_DELAYED_MESSAGES(10_000_000, 100_000_000, "messages that wait for their time, per broker name"),
+    MAX_DELAYED_MESSAGES(10_000_000, 100_000_000, "pending delayed messages, per broker name"),
     MAX_CLIENTS(20_000, 10_000_000, "clients registered at this node"),
     MAX_GROUPS_PER_CLIENT(256, 1_000_000, "groups in one heartbeat of a client"),
     MAX_SUBSCRIPTIONS_PER_GROUP(1024, 1_000_000, "subscriptions of a client in one group"),
     MAX_REGISTERED_BYTES(32L << 20, "memory for all registered clients"),
     MAX_WAITING_PULLS(100_000, 10_000_000, "pulls that wait for messages, per broker name"),
-    MAX_WAITING_PULLS_PER_CONNECTION(20_000, 10_000_000, "those of one connection"),
+    MAX_WAITING_PULLS_PER_CONNECTION(20_000, 10_000_000, "waiting pulls per connection"),
     MAX_CALLS_PER_CONNECTION(20_000, 10_000_000, "calls in progress on one connection of a gRPC client"),
     MAX_WAITING_PULL_BYTES(128L << 20, "memory for waiting pulls"),
-    MAX_INVISIBLE_PER_GROUP(1_000_000, 100_000_000, "messages that a consumer group popped and did not acknowledge"),
-    MAX_PENDING_TRANSACTIONS(100_000, 1_000_000, "half messages without a decision, per broker name"),
+    MAX_INVISIBLE_PER_GROUP(1_000_000, 100_000_000, "messages that a consumer group has popped and not acknowledged"),
+    MAX_PENDING_TRANSACTIONS(100_000, 1_000_000, "undecided half messages, per broker name"),
     MAX_FORWARDED(10_000, 1_000_000, "requests that are being forwarded to other nodes"),
     MAX_FORWARDED_BYTES(64L << 20, "memory for these requests"),
     MAX_PARKED(10_000, 1_000_000, "requests that wait for a leader or a topic"),
     MAX_PARKED_BYTES(64L << 20, "memory for these requests"),
     ARCHIVE_AFTER(
             4L << 30,
-            "kept messages on a node's disk, per broker name, above which the oldest are in the archive only, if there"
-                    + " is one"),
+            "kept messages on a node's disk, per broker name, above which the oldest are stored only" + " in the archive, if there is one"),
     /// A pull is answered with at most so many messages.
     MAX_PULL_MESSAGES(32, 10_000, ""),
     /// A pull is answered with at most so many bytes, or with one message.
     MAX_PULL_BYTES(256 << 10, 8 << 20, ""),
     /// A filter looks at no more messages for one answer.
     MAX_PULL_SCANNED(16_384, 1 << 20, ""),
-    /// A consumer that reads so far behind the end of the log is told to read from a follower.
+    /// A consumer that lags this far behind the end of the log is redirected to a follower.
     FOLLOWER_READ_BYTES(512L << 20, ""),
     /// After so much log there is a checkpoint of the state, whatever `CHECKPOINT_INTERVAL` says.
     CHECKPOINT_LOG_BYTES(256L << 20, ""),
@@ -65,9 +64,9 @@ public enum Limit {
     /// A forwarded request is answered within this time of its arrival, or its connection is closed: official
     /// clients give up after 3 s.
     REQUEST_BUDGET(Duration.ofMillis(2500), Duration.ofMillis(2900)),
-    /// A node that is away for so long has its copies made again on others.
+    /// The replicas of a node that is down for this long are rebuilt on other nodes.
     REPAIR_AFTER(Duration.ofMinutes(30), Duration.ofDays(3650)),
-    /// When disks are unevenly used for so long, copies move.
+    /// Replicas move when disk usage has been uneven for this long.
     BALANCE_AFTER(Duration.ofMinutes(10), Duration.ofDays(3650)),
     /// When a cluster has had too few broker names for its nodes for so long, it gets more.
     ADD_BROKER_NAMES_AFTER(Duration.ofSeconds(30), Duration.ofDays(3650)),
@@ -107,7 +106,7 @@ public enum Limit {
         this.meaning = meaning;
     }
 
-    /// The name in refusals and in the configuration.
+    /// The name in error messages and in the configuration.
     public String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

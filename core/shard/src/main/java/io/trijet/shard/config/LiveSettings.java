@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The settings that a node has now: those that it began with, as the cluster changes them while it runs.
+/// The current settings of a node: those it started with, plus the changes that the cluster makes while it runs.
 ///
-/// Any thread reads them, and asks again for each use. The first shard's lane changes them.
+/// Any thread may read them, and must read them again for each use. The first shard's lane updates them.
 public final class LiveSettings {
     private static final Logger logger = LoggerFactory.getLogger(LiveSettings.class);
 
@@ -29,7 +29,7 @@ public final class LiveSettings {
     private final List<Consumer<Changes>> listeners = new ArrayList<>();
     private volatile NodeConfig.Settings now;
     private volatile Changes changes = Changes.NONE;
-    /// Those that were told last, usable or not.
+    /// The most recently received changes, whether usable or not.
     private Changes told = Changes.NONE;
 
     public LiveSettings(NodeConfig.Settings first, SettingsReader reader) {
@@ -60,7 +60,7 @@ public final class LiveSettings {
         var _ = reader.settings(first, wanted.cluster, wanted.node);
     }
 
-    /// Hears, on the first shard's lane, what was changed. Before the node starts.
+    /// Registers a listener for changes, called on the first shard's lane. Call this before the node starts.
     public void listen(Consumer<Changes> listener) {
         listeners.add(listener);
     }
@@ -73,7 +73,7 @@ public final class LiveSettings {
             now = reader.settings(first, wanted.cluster, wanted.node);
         } catch (IllegalArgumentException e) {
             logger.warn(
-                    "the cluster's settings do not fit to this node's file and are not used reason=\"{}\"",
+                    "the cluster's settings conflict with this node's configuration file and are ignored" + " reason=\"{}\"",
                     e.getMessage());
             return;
         }

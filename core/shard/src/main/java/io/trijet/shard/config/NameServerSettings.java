@@ -3,9 +3,9 @@ package io.trijet.shard.config;
 
 import java.util.Optional;
 
-/// What the node's name server does beyond its own cluster. `foreignBrokers`: brokers of RocketMQ may register with it.
-/// `httpUrl` is where this node's control API listens, for tools that know only a name server; empty without one.
-/// Routes name the `publicAddress` if there is one.
+/// The name server settings that reach beyond the node's own cluster. With `foreignBrokers`, RocketMQ brokers may
+/// register with it. `httpUrl` is where this node's control API listens, for tools that know only a name server; empty
+/// if there is none. Routes name the `publicAddress` if there is one.
 public record NameServerSettings(boolean foreignBrokers, String httpUrl, Optional<PublicAddress> publicAddress) {
     public static NameServerSettings defaults() {
         return new NameServerSettings(false, "", Optional.empty());

@@ -23,18 +23,18 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Configuration of one node and its cluster. `cluster`, `clusterId`, `members`, `shards`, `mode` and the limits
-/// are equal on all members; only `self` differs. All of it stays as it is while the node runs, but for `nodes`
-/// and `names`, which begin as the configured members and shards, and the settings.
+/// The configuration of one node and its cluster. `cluster`, `clusterId`, `members`, `shards`, `mode` and the limits
+/// are equal on all members; only `self` differs. Everything is constant while the node runs, except the settings, and
+/// `nodes` and `names`, which start as the configured members and shards.
 ///
-/// Shards are in the order of their numbers. The first holds what is the cluster's (topics, subscription
-/// groups, key values), each holds its own queues' messages, offsets and locks. A shard that was just formed
-/// is led by the member of its number, counted round.
+/// Shards are ordered by number. The first holds the cluster-wide state (topics, subscription groups, key-value
+/// entries); each holds the messages, offsets and locks of its own queues. A newly formed shard is led by the member
+/// with its number, modulo the number of members.
 ///
-/// Of the settings `live` has those of now: whoever keeps one longer than for a request misses its changes.
+/// `live` has the current settings: code that keeps a setting for longer than one request misses its changes.
 ///
-/// `addresses`: where clients reach the shards of this node, in the order of their numbers, and after them those
-/// that the cluster gets later; empty if all have the member's one address.
+/// `addresses` are the client addresses of this node's shards, ordered by shard number, followed by those for shards
+/// added later; empty if all shards use the member's single address.
 public record NodeConfig(
         String cluster,
         String clusterId,
@@ -53,7 +53,7 @@ public record NodeConfig(
     /// Longest name of a shard, in characters.
     public static final int MAX_SHARD_CHARS = 100;
 
-    /// The channel on which nodes tell each other who is registered.
+    /// The channel on which nodes exchange client registrations.
     public static final String CLIENTS_CHANNEL = "clients";
 
     /// The channel on which nodes forward requests, and the lane of its own that serves it.
@@ -219,12 +219,12 @@ public record NodeConfig(
         }
     }
 
-    /// Those of now: whoever keeps the list longer than for a request misses the shards that come later.
+    /// The current shards: code that keeps the list for longer than one request misses shards added later.
     public List<String> shards() {
         return names.now();
     }
 
-    /// The same with the shards that the cluster got since it was formed, as this node last heard.
+    /// This configuration with the shards added since the cluster was formed, as last known to this node.
     public NodeConfig grown() {
         return grown(_ -> true);
     }
@@ -299,8 +299,8 @@ public record NodeConfig(
         return shards().indexOf(shard);
     }
 
-    /// True if members elect their leader, so that a request without one waits for it. Otherwise an operator
-    /// must promote a node, and the request is refused with that advice.
+    /// True if members elect their leader, so that a request waits while there is none. Otherwise an operator must
+    /// promote a node, and the request is rejected with that advice.
     public boolean electsLeaders() {
         return mode == ReplicationMode.RAFT;
     }
@@ -319,10 +319,10 @@ public record NodeConfig(
 
     private static void checkShards(List<String> shards, ReplicationMode mode) {
         if (shards.isEmpty() || shards.size() > MAX_SHARDS) {
-            throw new IllegalArgumentException("broker names must be 1 to " + MAX_SHARDS + ", were " + shards.size());
+            throw new IllegalArgumentException("the number of broker names must be 1 to " + MAX_SHARDS + ", was " + shards.size());
         }
         if (mode == ReplicationMode.SINGLE && shards.size() != 1) {
-            throw new IllegalArgumentException("mode SINGLE has one broker name, was given " + shards);
+            throw new IllegalArgumentException("mode SINGLE allows one broker name, was given " + shards);
         }
         var seen = new HashSet<String>();
         for (var shard : shards) {
@@ -338,7 +338,7 @@ public record NodeConfig(
         if (shard.isBlank() || shard.length() > MAX_SHARD_CHARS)
             return Optional.of("a broker name must have 1 to " + MAX_SHARD_CHARS + " characters, was '" + shard + "'");
         if (!shard.chars().allMatch(c -> c > ' ' && c < 127 && c != ',' && c != '='))
-            return Optional.of("a broker name has printable ASCII without blank, comma and =, was '" + shard + "'");
+            return Optional.of("a broker name must be printable ASCII other than space, comma and =, was '" + shard + "'");
         return RESERVED.contains(shard)
                 ? Optional.of("a broker name cannot be " + shard + ": choose another name")
                 : Optional.empty();
@@ -348,16 +348,16 @@ public record NodeConfig(
         // A node that joins later is configured for those that it asks, and itself.
         int most = mode == ReplicationMode.RAFT ? MAX_FORMED + 1 : MAX_FORMED;
         if (members.isEmpty() || members.size() > most) {
-            throw new IllegalArgumentException("members must be 1 to " + MAX_FORMED + ", were " + members.size());
+            throw new IllegalArgumentException("the number of members must be 1 to " + MAX_FORMED + ", was " + members.size());
         }
         var seen = new HashSet<NodeId>();
         for (var member : members) {
             if (!seen.add(member.node()))
-                throw new IllegalArgumentException("member " + member.node() + " is named twice");
+                throw new IllegalArgumentException("member " + member.node() + " is listed twice");
         }
         if (!seen.contains(self)) throw new IllegalArgumentException("node " + self + " is not one of " + members);
         if (mode == ReplicationMode.SINGLE && members.size() != 1) {
-            throw new IllegalArgumentException("mode SINGLE has one member, was given " + members.size());
+            throw new IllegalArgumentException("mode SINGLE allows one member, was given " + members.size());
         }
     }
 }

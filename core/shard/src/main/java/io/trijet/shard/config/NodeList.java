@@ -15,14 +15,14 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/// The nodes of a cluster, as its log says it once they have changed: in the order of their numbers, which are
-/// never given again. `number` counts the changes; 0 is the list of a cluster that nobody changed, and is empty.
+/// The nodes of a cluster as recorded in its log once they have changed, ordered by node number; numbers are never
+/// reused. `number` counts the changes; list 0 is that of a cluster that was never changed, and is empty.
 ///
-/// `added` are the shards that the cluster got since it was formed, in the order of their numbers, which follow
-/// those of the others.
+/// `added` are the shards added since the cluster was formed, ordered by number; their numbers follow those of the
+/// original shards.
 ///
-/// As text, in a file and between nodes: the number, `role/rack,host:port,name` for each node, the added shards,
-/// and the `placement` unless every node keeps all, with blanks between.
+/// The text form, in a file and between nodes, is space-separated: the number, `role/rack,host:port,name` for each
+/// node, the added shards, and the `placement` unless every node replicates every shard.
 public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, Placement placement) {
     /// Nobody ever changed it: the nodes are those that the cluster was formed with.
     public static final NodeList AS_FORMED = new NodeList(0, List.of(), List.of(), Placement.EVERYWHERE);
@@ -35,8 +35,9 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         added = List.copyOf(added);
     }
 
-    /// Votes in every broker name that it keeps, only has a copy, was away for so long that others keep what it
-    /// had, leaves as soon as nobody needs its vote, or is no part of the cluster any more.
+    /// A node votes in every shard that it replicates (`VOTER`), only holds replicas (`LEARNER`), was down for so
+    /// long that other nodes hold its replicas (`AWAY`), leaves as soon as its vote is not needed (`LEAVING`), or
+    /// is no longer part of the cluster (`LEFT`).
     public enum Role {
         VOTER,
         LEARNER,
@@ -65,8 +66,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         public static Optional<String> faultOfRack(String rack) {
             return rack.matches("[A-Za-z0-9._-]{0," + MAX_RACK_CHARS + "}")
                     ? Optional.empty()
-                    : Optional.of("a rack has at most " + MAX_RACK_CHARS + " letters, digits, dots, _ and -, was '"
-                            + rack + "'");
+                    : Optional.of("a rack name can have at most " + MAX_RACK_CHARS + " letters, digits, dots, _ and -, was '" + rack + "'");
         }
 
         private static Listed parse(String text) {
@@ -157,7 +157,7 @@ public record NodeList(int number, List<Listed> nodes, List<AddedShard> added, P
         return new NodeList(number, next, added, placement).fitted();
     }
 
-    /// The same with so many copies of each of so many shards; 0: every node keeps all.
+    /// This list with the given replication factor for the given number of shards; 0 means a replica on every node.
     public NodeList withCopies(int copies, int shards) {
         boolean isSame = copies == placement.copies();
         return new NodeList(number, nodes, added, isSame ? placement : placement.with(copies, shards)).fitted();

@@ -9,16 +9,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Which nodes keep the messages of which shard, once that is not every node. Immutable.
+/// The assignment of each shard's replicas to nodes, once not every node replicates every shard. Immutable.
 ///
-/// `copies` is how many nodes keep each shard; 0 if all keep all. `byShard` has the nodes that keep each shard. The
-/// first shard is on every node, because it also has what is the cluster's: its set says who votes in it, and an empty
-/// one means all.
+/// `copies` is the replication factor; 0 if every node replicates every shard. `byShard` has the nodes that replicate
+/// each shard. The first shard is on every node, because it also holds the cluster-wide state: its set names its
+/// voters, and an empty set means all nodes.
 ///
-/// In a cluster of up to `MOST_VOTERS` nodes all vote in the first shard. When it grows beyond, `FIRST_VOTERS` of them
-/// are chosen, and it stays at so many until it has no more nodes than that.
+/// In a cluster of up to `MOST_VOTERS` nodes, all vote in the first shard. When the cluster grows beyond that,
+/// `FIRST_VOTERS` of them are chosen, and that number applies until the cluster has no more nodes than that.
 ///
-/// As text, with a bit for each node's number: `copies=3:0,13,14`.
+/// The text form has one bit per node number: `copies=3:0,13,14`.
 public record Placement(int copies, List<MemberSet> byShard) {
     /// Nobody chose: every node keeps all.
     public static final Placement EVERYWHERE = new Placement(0, List.of());
@@ -32,15 +32,16 @@ public record Placement(int copies, List<MemberSet> byShard) {
 
     public Placement {
         byShard = List.copyOf(byShard);
-        if (copies < 0) throw new IllegalArgumentException("copies must not be negative, were " + copies);
+        if (copies < 0) throw new IllegalArgumentException("the replication factor must not be negative, was " + copies);
     }
 
-    /// So many copies of each shard, to be fitted to the nodes.
+    /// A placement with the given replication factor, still to be fitted to the nodes.
     static Placement of(int copies, int shards) {
         return copies == 0 ? EVERYWHERE : new Placement(copies, Collections.nCopies(shards, MemberSet.NONE));
     }
 
-    /// The same with another number of copies of each of so many shards, to be fitted to the nodes.
+    /// This placement with another replication factor for the given number of shards, still to be fitted to the
+    /// nodes.
     Placement with(int other, int shards) {
         boolean isPlaced = other > 0 && byShard.size() == shards;
         return isPlaced ? new Placement(other, byShard) : of(other, shards);
@@ -77,9 +78,9 @@ public record Placement(int copies, List<MemberSet> byShard) {
                 || byShard.getFirst().contains(node);
     }
 
-    /// For these nodes: the copies of a shard are in as many racks as possible, no node keeps many more shards than
-    /// another, and as few copies as possible move. `racks` by number; a node with an empty one shares it with no
-    /// other.
+    /// Fits the placement to these nodes: each shard's replicas are in as many racks as possible, no node holds
+    /// many more shards than another, and as few replicas as possible move. `racks` is indexed by node number; a
+    /// node with an empty rack shares it with no other.
     Placement fittedTo(MemberSet nodes, List<String> racks) {
         if (copies == 0) return this;
         var fitting = new PlacementFitting(copies, byShard, nodes, racks);

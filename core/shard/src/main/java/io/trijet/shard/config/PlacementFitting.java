@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Moves copies of shards among nodes until they are where they should be: see `Placement.fittedTo`. For one use.
+/// Moves replicas among nodes until the placement meets the goals of `Placement.fittedTo`. Single-use.
 ///
-/// First each shard gets its number of copies. Then single copies move, the one that gains most first, as long as
-/// one comes into a rack with fewer copies of its shard, or to a node that keeps at least two shards less and into
-/// no worse rack. Each move makes the whole better in this order, so that comes to an end, and nothing moves when
-/// it is asked again.
+/// First each shard gets its number of replicas. Then replicas move one at a time, the largest gain first, as long as
+/// one can move to a rack with fewer replicas of its shard, or to a node that holds at least two shards fewer and is in
+/// no worse rack. Each move improves the placement in this order, so fitting terminates and is idempotent.
 ///
-/// The voters of the first shard, whose copies are everywhere, move only where one has left, or into another rack.
+/// The first shard has replicas everywhere; its voters move only to replace one that has left, or to another rack.
 final class PlacementFitting {
     private final int copies;
     private final MemberSet nodes;
@@ -28,8 +27,8 @@ final class PlacementFitting {
     /// The nodes that a search has come to.
     private final BitSet passed = new BitSet();
 
-    /// `fromCrowd` is how many copies fewer are in its rack then; `fromLoad` how many shards fewer its new node
-    /// keeps.
+    /// `fromCrowd` is how many fewer replicas of the shard are in its new rack; `fromLoad` is how many fewer shards
+    /// its new node holds.
     private record Move(int shard, int from, int to, int fromCrowd, int fromLoad, boolean isFree) {
         boolean beats(Optional<Move> best) {
             boolean isGain = fromCrowd > 0 || (fromCrowd == 0 && fromLoad > 0);
@@ -86,9 +85,9 @@ final class PlacementFitting {
         while (placed.get(shard).size() < Math.min(wanted, nodes.size())) change(shard, best(shard, placed.get(shard)));
     }
 
-    /// Copies that have to be made anyway may be made elsewhere at no cost: a node passes a shard on to
-    /// another, and that one the next, until it comes to a node that keeps at least two less than the first.
-    /// False if there is no such way.
+    /// Replicas that must be created anyway can be created elsewhere at no cost: a node passes a shard to another,
+    /// which passes on the next, until the chain reaches a node that holds at least two fewer than the first. False
+    /// if there is no such chain.
     private boolean passOn() {
         int least = leastKept();
         for (int i = 0; i < nodes.size(); i++) {
@@ -110,7 +109,7 @@ final class PlacementFitting {
         passed.set(from);
         for (int shard = 1; shard < placed.size(); shard++) {
             int passing = shard;
-            // Each shard once: else its copies could come together in a rack.
+            // Each shard at most once; otherwise its replicas could end up in one rack.
             boolean mayPass =
                     has(shard, from) && isNew(shard, from) && path.stream().noneMatch(move -> move.shard == passing);
             for (int i = 0; mayPass && i < nodes.size(); i++) {
@@ -132,7 +131,8 @@ final class PlacementFitting {
             var keeping = placed.get(shard);
             for (int i = 0; i < keeping.size(); i++) {
                 int node = keeping.at(i);
-                // To the emptiest node, as if its rack had no copy: it spares most searches.
+                // An upper bound that avoids most searches: a move to the emptiest node, as if its rack
+                // had no replica.
                 var ideal = new Move(
                         shard,
                         node,
@@ -148,7 +148,7 @@ final class PlacementFitting {
         return best;
     }
 
-    /// Of this copy, to where it gains most.
+    /// The move of this replica with the largest gain.
     private Optional<Move> move(int shard, int from) {
         int crowd = crowd(shard, from);
         var keeping = placed.get(shard);
@@ -175,7 +175,7 @@ final class PlacementFitting {
         return !before.get(shard).contains(node);
     }
 
-    /// How many other copies of the shard are in this node's rack.
+    /// The number of other replicas of the shard in this node's rack.
     private int crowd(int shard, int node) {
         var rack = racks.get(node);
         if (rack.isEmpty()) return 0;

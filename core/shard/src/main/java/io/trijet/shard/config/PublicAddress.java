@@ -5,10 +5,10 @@ import io.trijet.environment.Address;
 import java.util.List;
 import java.util.Optional;
 
-/// The one address that routes name instead of the nodes': a load balancer's, which outlives every node.
+/// The single address that routes name instead of the nodes' own: that of a load balancer, which outlives every node.
 ///
-/// `ports` are those of the shards, by their numbers. `ip` is the host's IP address, which message ids need; empty if
-/// the name could not be resolved.
+/// `ports` are the shards' ports, by shard number. `ip` is the host's IP address, which message ids need; empty if the
+/// name could not be resolved.
 public record PublicAddress(String host, Optional<String> ip, List<Integer> ports) {
     public PublicAddress {
         ports = List.copyOf(ports);

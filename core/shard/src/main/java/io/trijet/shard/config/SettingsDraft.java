@@ -10,7 +10,7 @@ import io.trijet.storage.Retention;
 import io.trijet.storage.StorageConfig;
 import io.trijet.storage.index.IndexConfig;
 
-/// A copy of a node's settings of which one part is replaced.
+/// A copy of a node's settings with one part replaced.
 final class SettingsDraft {
     private final StorageConfig storage;
     private IndexConfig index;

@@ -4,9 +4,9 @@ package io.trijet.shard.config;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// Reads settings that change while a node runs, as they are written. Any thread.
+/// Parses the text of settings that can change while a node runs. Thread-safe.
 ///
-/// The keys and their texts are those of the configuration file, which only the node's program knows.
+/// The keys and value formats are those of the configuration file, which only the program that runs the node knows.
 public interface SettingsReader {
     /// Where nothing may change.
     SettingsReader NONE = new SettingsReader() {
@@ -27,8 +27,8 @@ public interface SettingsReader {
         }
     };
 
-    /// The same values by the names that the keys have here, and in their units: RocketMQ's names are understood,
-    /// too. Throws `IllegalArgumentException`, for whoever gave them, if one is wrong or may not change.
+    /// The same values under Trijet's key names and in their units; RocketMQ's names are also accepted. Throws
+    /// `IllegalArgumentException`, with a message for the user, if a value is invalid or cannot be changed.
     SortedMap<String, String> checked(Map<String, String> given);
 
     /// Where the node's file says that its archive is; empty if it has none.

@@ -4,9 +4,10 @@ package io.trijet.shard.config;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The shards that a process has, in the order of their numbers. The list only grows, at its end.
+/// The shards of a process, ordered by number. The list is append-only.
 ///
-/// Any thread may ask. It grows on the first shard's lane, so a task of that lane sees the same from start to end.
+/// Readable from any thread. It grows on the first shard's lane, so a task on that lane sees the same list from start
+/// to end.
 public final class ShardNames {
     private volatile List<String> names;
 

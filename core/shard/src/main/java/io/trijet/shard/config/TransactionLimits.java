@@ -3,10 +3,10 @@ package io.trijet.shard.config;
 
 import java.time.Duration;
 
-/// Times at which a producer is asked what became of a transaction (RocketMQ: `BrokerConfig`).
+/// The times at which a producer is asked for the outcome of a transaction (RocketMQ: `BrokerConfig`).
 ///
-/// A half message without a decision is asked about `timeout` after it was stored, then every
-/// `checkInterval`, `maxChecks` times in all.
+/// An undecided half message is checked `timeout` after it was stored, then every `checkInterval`, `maxChecks` times in
+/// total.
 public record TransactionLimits(Duration timeout, Duration checkInterval, int maxChecks) {
     private static final Duration CEILING = Duration.ofDays(1);
     private static final int WAIT_FACTOR = 8;

@@ -11,12 +11,12 @@ import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Seals users' secrets before they go into the log, and opens them.
+/// Encrypts (seals) users' secrets before they are logged, and decrypts (opens) them.
 ///
-/// RocketMQ's signatures are checked with the secret itself, so a hash of it will not do: it is encrypted with AES-GCM,
-/// with a key that is not in the data directory. The nonce is a keyed hash of user and secret: the same secret
-/// gives the same text on every node, and two secrets never share a nonce. Without a key the secret is written
-/// as it is.
+/// RocketMQ's signatures are verified with the secret itself, so a hash is not enough: the secret is encrypted with
+/// AES-GCM, under a key that is not in the data directory. The nonce is a keyed hash of user and secret, so the same
+/// secret gives the same ciphertext on every node, and two secrets never share a nonce. Without a key, the secret is
+/// stored in plain text.
 ///
 /// ```
 /// aes: ┼ Base64 of: nonce 12 ┼ encrypted secret ┼ tag 16        plain: ┼ secret
@@ -36,7 +36,7 @@ public final class UserSecrets {
 
     /// `key` has 32 bytes, and is the same on all members.
     public static UserSecrets sealedWith(byte[] key) {
-        if (key.length != 32) throw new IllegalArgumentException("a key of " + key.length + " bytes, not 32");
+        if (key.length != 32) throw new IllegalArgumentException("the key has " + key.length + " bytes, expected 32");
         return new UserSecrets(Optional.of(key.clone()));
     }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Configuration of a node, as checked values. Start with `NodeConfig` and `Limit`, the table of limits.
-/// Reads no file: the module `config` does.
+/// The configuration of a node, as validated values. Start with `NodeConfig` and `Limit`, the table of limits. Files
+/// are read by the `config` module, not here.
 @NullMarked
 package io.trijet.shard.config;
 

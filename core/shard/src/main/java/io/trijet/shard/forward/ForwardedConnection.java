@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Represents a client of another node for one forwarded request. Any thread.
 ///
-/// The answer goes back to the node that forwarded the request. Closing it closes the client's connection
-/// there; a request that is given back may be served elsewhere.
+/// The response goes back to the node that forwarded the request. Closing this connection closes the client's
+/// connection there; a request that is given back may be served elsewhere.
 public final class ForwardedConnection implements MemberConnection {
     /// Far below the limit of the member network; clients accept only smaller frames.
     static final int MAX_ANSWER_BYTES = 24 << 20;
@@ -49,14 +49,14 @@ public final class ForwardedConnection implements MemberConnection {
 
     @Override
     public void push(MemorySegment bytes) {
-        if (bytes.byteSize() > MAX_ANSWER_BYTES) close("the answer is too large to be handed back");
+        if (bytes.byteSize() > MAX_ANSWER_BYTES) close("the response is too large to be forwarded");
         else if (end()) network.send(via, NodeConfig.FORWARD_CHANNEL, answer().head(), bytes);
     }
 
     @Override
     public void push(MemorySegment head, MemorySegment body, Runnable whenDone) {
         if (head.byteSize() + body.byteSize() > MAX_ANSWER_BYTES) {
-            close("the answer is too large to be handed back");
+            close("the response is too large to be forwarded");
         } else if (end()) {
             var both = MemorySegment.ofArray(new byte[Math.toIntExact(ForwardedMessage.HEAD_BYTES + head.byteSize())]);
             MemorySegment.copy(answer().head(), 0, both, 0, ForwardedMessage.HEAD_BYTES);

@@ -16,7 +16,7 @@ import java.util.Optional;
 ///  ├ kind ┼ boot 8 ┼ id 8 ┼ frame … ┤                                         answer
 ///  ├ kind ┼ boot 8 ┼ id 8 ┼ shard 1 ┼ budget ms 4 ┼ port 4 ┼ host 2, … ┼ frame … ┤  request
 /// ```
-/// `boot` names the process that asked and `id` its request.
+/// `boot` identifies the requesting process and `id` its request.
 sealed interface ForwardedMessage {
     int HEAD_BYTES = 17;
 

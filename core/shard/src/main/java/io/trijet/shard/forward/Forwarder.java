@@ -28,11 +28,10 @@ import org.jspecify.annotations.Nullable;
 /// Forwards requests to the leader on another node, with at most one hop. Those that other nodes forward go to
 /// `ServedRequests`.
 ///
-/// Owned by the lane `forward`; `forward` may be called from any thread. A request is never sent again while
-/// it may have been executed, unless it is repeatable: if its answer does not come in time, or the leader's node is
-/// lost or hangs, the client's connection is closed and the client decides. If the leader's node is not connected, or
-/// gives the request back unexecuted, it returns to its shard, which forwards it to the next leader or lets it wait
-/// for one.
+/// Owned by the lane `forward`; `forward` may be called from any thread. A request that may have been executed is never
+/// resent unless it is repeatable: if its response times out, or the leader's node is lost or hangs, the client's
+/// connection is closed and the client decides. If the leader's node is not connected, or returns the request
+/// unexecuted, the request goes back to its shard, which forwards it to the next leader or lets it wait for one.
 public final class Forwarder {
     private static final String CHANNEL = NodeConfig.FORWARD_CHANNEL;
 
@@ -42,8 +41,8 @@ public final class Forwarder {
     /// will.
     private static final long FORMER_LEADER_NANOS = 200_000_000L;
 
-    /// A request that uses `bytes` of the limits until it ends. `isForLeader`: it may
-    /// go to whoever leads next, else only this node can answer it.
+    /// A request that uses `bytes` of the limits until it ends. With `isForLeader` it may go to the next leader;
+    /// otherwise only this node can serve it.
     private record Handed(ArrivedRequest request, int shard, NodeId leader, boolean isForLeader, long bytes) {}
 
     /// A request that waits for its answer, until `endNanos` at most.
@@ -209,7 +208,7 @@ public final class Forwarder {
     private void giveUp(long id) {
         var one = take(id);
         if (one == null) return;
-        unknown(one, "the leader on " + one.leader + " did not answer in time: the outcome is not known");
+        unknown(one, "the leader on " + one.leader + " did not respond in time: the outcome is unknown");
     }
 
     /// The request may or may not have been executed.
@@ -228,7 +227,7 @@ public final class Forwarder {
 
     private void closed(NodeId from, ForwardedMessage.Closed closed) {
         var one = mine(from, closed);
-        if (one != null) unknown(one, "the leader on " + from + " cannot say what became of a request");
+        if (one != null) unknown(one, "the leader on " + from + " does not know the outcome of a request");
     }
 
     private void givenBack(NodeId from, ForwardedMessage.GivenBack back) {
@@ -236,7 +235,7 @@ public final class Forwarder {
         if (one == null) return;
         meter.add(BrokerMetric.FORWARDED_BACK, 1);
         if (one.isForLeader) shards.get(one.shard).givenBack(one.request, from);
-        else one.request.connection().close("member " + from + " is not ready to answer");
+        else one.request.connection().close("member " + from + " is not ready to serve");
     }
 
     /// The request for this answer, if the answer comes from the node that was asked.

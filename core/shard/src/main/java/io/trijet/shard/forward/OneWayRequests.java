@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// The one-way requests that this node has adopted: it waits for the leader's response in the client's place. Any
 /// thread.
 ///
-/// An adopted request is a two-way request on a connection of its own. So it goes to the next leader if it is returned,
-/// and it outlives the client's connection. Without that a change of leader would drop it, and its sender would never
-/// know. Adopted requests use at most half of the forwarding limits, so that they cannot crowd out clients that wait;
+/// An adopted request becomes a two-way request on its own connection. It therefore goes to the next leader if it is
+/// returned, and outlives the client's connection. Otherwise a leader change would drop it without its sender ever
+/// knowing. Adopted requests use at most half of the forwarding limits, so that they cannot crowd out waiting clients;
 /// the rest stay one-way.
 public final class OneWayRequests {
     private final PendingRoom room;

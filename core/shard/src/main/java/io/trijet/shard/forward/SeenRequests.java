@@ -4,17 +4,17 @@ package io.trijet.shard.forward;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 
-/// Detects duplicate requests of one other member: the network may repeat them, and a repeated send must not
-/// be stored twice.
+/// Detects duplicate requests from one other member: the network may duplicate them, and a duplicated send must not be
+/// stored twice.
 ///
-/// Ids of one process count up from 0. An id `WINDOW` behind the newest counts as seen. Each of the member's last
-/// few processes has a window of its own: a late request of a dead one may be the first that comes of it, so the order
-/// of arrival does not tell which one lives.
+/// The ids of one process count up from 0. An id `WINDOW` behind the newest counts as seen. Each of the member's last
+/// few processes has its own window: a late request of a dead process may be the first to arrive from it, so arrival
+/// order does not reveal which process is alive.
 final class SeenRequests {
     static final int WINDOW = 65_536;
     private static final int MOST_PROCESSES = 3;
 
-    /// By `boot`, the one that was heard last at the end.
+    /// Keyed by `boot`, the most recently seen last.
     private final LinkedHashMap<Long, Window> windows = new LinkedHashMap<>(4, 1, true);
 
     /// True at the first call for each request.

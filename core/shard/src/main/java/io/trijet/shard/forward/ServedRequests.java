@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Requests that other nodes forward to this one. Each is served once, however often it comes.
+/// The requests that other nodes forward to this one. Each is served once, however often it arrives.
 ///
 /// Owned by the lane of the `Forwarder`.
 final class ServedRequests {
@@ -54,7 +54,7 @@ final class ServedRequests {
         }
         var connection = new ForwardedConnection(network, from, request);
         if (request.shard() >= shards.size()) {
-            connection.close("there is no broker name number " + request.shard());
+            connection.close("unknown broker name number " + request.shard());
             return;
         }
         try {
@@ -63,7 +63,7 @@ final class ServedRequests {
             frames.read(frame, connection).ifPresent(shards.get(request.shard())::handle);
         } catch (MalformedFrameException _) {
             meter.add(BrokerMetric.REQUESTS_MALFORMED, 1);
-            connection.close("a frame that cannot be read was handed over");
+            connection.close("a malformed frame was forwarded");
         }
     }
 

@@ -12,24 +12,24 @@ import java.util.function.Consumer;
 
 /// One shard of this node, as seen by the `RequestRouter`. Any thread.
 public interface ShardEndpoint {
-    /// Takes a request that concerns the shard. On the shard's lane it is handled before this returns;
-    /// elsewhere it is copied and hops there, or is refused as busy if the lane is full.
+    /// Handles a request for the shard. On the shard's lane it is handled before this returns; on any other thread
+    /// it is copied and submitted to that lane, or rejected as busy if the lane is full.
     void handle(ArrivedRequest request);
 
     /// Takes what a client answers to a question of this node.
     void answered(Frame answer, Connection client);
 
-    /// The shard's leader, to whom a request was to be handed over, cannot be reached: nothing of the request
-    /// was sent, or it is repeatable. `own` is the callee's.
+    /// The leader to which a request was to be forwarded is unreachable: nothing of the request was sent, or it is
+    /// repeatable. The callee takes ownership of `own`.
     void unsent(ArrivedRequest own, NodeId leader);
 
-    /// `by`, to whom a request was handed over, does not lead the shard and did nothing of it. `own` is
-    /// the callee's.
+    /// `by`, to which a request was forwarded, is not the shard's leader and did not execute it. The callee takes
+    /// ownership of `own`.
     void givenBack(ArrivedRequest own, NodeId by);
 
-    /// A member can be reached: what waits to be handed over to it goes on.
+    /// A member is reachable: resumes the requests that wait to be forwarded to it.
     void reached(NodeId member);
 
-    /// Looks for a message as `MessageFinder.find` does; `whenFound` hears on `lane`.
+    /// Looks up a message as `MessageFinder.find` does; `whenFound` is called on `lane`.
     void find(Request.OfMessage request, ArrivedRequest by, Lane lane, Consumer<Found> whenFound);
 }

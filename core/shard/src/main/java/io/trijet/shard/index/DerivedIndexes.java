@@ -6,7 +6,7 @@ import io.trijet.storage.index.LogIndex;
 import java.io.IOException;
 import java.util.List;
 
-/// All indexes of a shard that are derived from its log. Each has its own position, and gets no message twice.
+/// All indexes of a shard that are derived from its log. Each has its own position, and never receives a message twice.
 /// Owned by the shard's lane.
 public final class DerivedIndexes implements AutoCloseable {
     private final List<Part> parts;

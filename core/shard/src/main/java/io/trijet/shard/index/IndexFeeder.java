@@ -4,7 +4,7 @@ package io.trijet.shard.index;
 import io.trijet.shard.state.StateSnapshot;
 import java.io.IOException;
 
-/// Adds what the safe part of the commit log says to one index, in log order. Owned by the shard's lane.
+/// Adds the records of the safe part of the commit log to one index, in log order. Owned by the shard's lane.
 public interface IndexFeeder {
     /// Adds one message, whose record lies at or above the index's position.
     void add(IndexedMessage message) throws IOException;

@@ -16,12 +16,13 @@ public final class MessageArrivals implements QueueListener {
         listeners.add(listener);
     }
 
-    /// `listener` hears of deleted topics only.
+    /// `listener` is notified only of deleted topics.
     public void onTopicDeleted(Consumer<String> listener) {
         deletionListeners.add(listener);
     }
 
-    /// `listener` hears of queues with archived messages that somebody wanted to read: some have come, or cannot now.
+    /// `listener` is notified of queues whose archived messages were requested: some have been fetched, or cannot
+    /// be fetched now.
     public void onFetched(Consumer<QueueKey> listener) {
         fetchListeners.add(listener);
     }

@@ -24,7 +24,7 @@ public final class MessageKeys implements IndexFeeder {
         return topic + '#' + key;
     }
 
-    /// The same keys, as `KeyReader` tells of them.
+    /// The same keys, in the form that `KeyReader` reports.
     public static void read(MemorySegment payload, long position, KeyReader.Listener listener) {
         for (long at = 0; at < payload.byteSize(); at += MessageCodec.storedBytes(payload, at)) {
             var topic = MessageCodec.topic(payload, at);

@@ -10,7 +10,7 @@ import io.trijet.storage.index.TimerIndex;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/// Feeds the timer index with the messages that wait for their time.
+/// Feeds the timer index with the pending delayed messages.
 public final class WaitingMessages implements IndexFeeder {
     private final TimerIndex timers;
 

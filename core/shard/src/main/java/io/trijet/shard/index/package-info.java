@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Indexes that are derived from the commit log: consume queues, message keys, and the timers of delayed messages.
-/// Start with `DerivedIndexes`, through which everything that keeps them in step with the log goes,
-/// without knowing which there are.
+/// Indexes derived from the commit log: consume queues, message keys, and the timers of delayed messages. Start with
+/// `DerivedIndexes`, through which all code keeps them in step with the log without knowing the individual indexes.
 ///
-/// `MessageArrivals` notifies those who wait for a message. Nothing here reads the log; `log.Indexer` does.
+/// `MessageArrivals` notifies the listeners that wait for a message. Nothing here reads the log; `log.Indexer` does.
 @NullMarked
 package io.trijet.shard.index;
 

@@ -5,11 +5,12 @@ import io.trijet.environment.NodeId;
 import io.trijet.replication.detector.LeaderCounts;
 import io.trijet.shard.config.NodeConfig;
 
-/// Number of shards that a node leads, and its fair share: no more than each node would lead if one of them
-/// were gone, but at least two. Any thread.
+/// The number of shards that a node leads, and its fair share: no more than each node would lead if one node were gone,
+/// but at least two. Thread-safe.
 ///
-/// Of several shards too many the last goes first. One that its node is preferred to lead stays: it would come back,
-/// and go again for ever. Where not every node keeps every shard, a node may be preferred for more than its share.
+/// Of several excess shards, the last is transferred first. A shard whose preferred leader is this node stays, or it
+/// would move back and forth forever. If not every node replicates every shard, a node may be the preferred leader of
+/// more than its share.
 public final class LeaderShare implements LeaderCounts {
     private static final int ALWAYS_FINE = 2;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /// The leader of each shard as this node knows it. Each shard's lane reports its own; any thread may read.
 ///
-/// The highest term counts, as in the shards' replication.
+/// The highest term wins, as in the shards' replication.
 public final class ShardLeaders {
     /// The leader of a shard in `term`, the last that this node knows, whether it takes writes on this node
     /// now, and for how long the leader has not been known: `sinceNanos` is when this came to be.
@@ -55,7 +55,8 @@ public final class ShardLeaders {
         return found;
     }
 
-    /// Hears, on the lane of the shard it is about, that something changed. Before the node starts.
+    /// Registers a listener that is called on the affected shard's lane when something changes. Call this before
+    /// the node starts.
     public void listen(Runnable listener) {
         listeners.add(listener);
     }

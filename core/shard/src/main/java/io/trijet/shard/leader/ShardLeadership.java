@@ -12,7 +12,8 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/// Leadership of a shard as this node sees it. If another node leads, explains that to the client's user.
+/// The leadership of a shard as this node sees it. If another node is the leader, builds the error message for the
+/// client.
 ///
 /// Owned by the shard's lane.
 public final class ShardLeadership {
@@ -44,8 +45,9 @@ public final class ShardLeadership {
         return appender.isOpen();
     }
 
-    /// Whether the first record of the newest term is safe, and every index has come to it. Before that, a leader
-    /// may not yet know how far its predecessor's log, or its own from before a restart, was safe and already told.
+    /// Whether the first record of the newest term is safe and every index has reached it. Before that, a leader
+    /// may not know how far its predecessor's log, or its own before a restart, was safe and already visible to
+    /// clients.
     public boolean isTermSafe() {
         var terms = log.terms();
         return !terms.isEmpty() && indexedEnd.getAsLong() > terms.getLast().position();
@@ -72,7 +74,7 @@ public final class ShardLeadership {
         }
     }
 
-    /// True for a while after a forced recovery that may have lost messages: only the leader serves pulls.
+    /// True for some time after a forced recovery that may have lost messages: only the leader serves pulls.
     public boolean checksConsumers() {
         return replication.recovery().checkedFrom().isPresent();
     }
@@ -103,11 +105,10 @@ public final class ShardLeadership {
         var leader = leader();
         if (leader.isEmpty()) {
             var remedy = config.electsLeaders()
-                    ? "a majority of its voters elects one"
-                    : "start the last one, or promote a node";
-            return "node " + config.self() + " does not lead " + shard + " and knows no leader; " + remedy;
+                    ? "a majority of its voters must elect one"
+                    : "start the last leader, or promote a node";
+            return "node " + config.self() + " is not the leader of " + shard + " and knows no leader; " + remedy;
         }
-        return "node " + config.self() + " does not lead " + shard + "; " + leader.get() + " at "
-                + config.member(leader.get()).broker() + " does";
+        return "node " + config.self() + " is not the leader of " + shard + "; the leader is " + leader.get() + " at " + config.member(leader.get()).broker();
     }
 }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Takes checkpoints of the broker state at intervals of time or log size.
 ///
-/// Owned by the shard's lane. A checkpoint has the state and the queues of the safe end, both of which are
-/// immutable: it is written in small steps while they go on, however much there is.
+/// Owned by the shard's lane. A checkpoint holds the state and the queues as of the safe end. Both are immutable, so it
+/// is written in small steps, whatever its size, while the shard continues.
 public final class Checkpointer {
     /// Written before the lane looks at what else there is: well under a millisecond.
     private static final int STEP_ELEMENTS = 500;

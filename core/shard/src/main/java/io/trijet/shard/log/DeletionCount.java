@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Counts the messages of a shard that a shorter retention would delete now, and the present one keeps. Topics that
-/// are kept longer than the log lose none. Works on the shard's lane, a few queues at a time.
+/// Counts the messages of a shard that the current retention keeps and a shorter one would delete now. Topics that are
+/// kept longer than the log lose none. Runs on the shard's lane, a few queues at a time.
 public final class DeletionCount implements DeletionForecasts.Forecast {
     private static final Logger logger = LoggerFactory.getLogger(DeletionCount.class);
     private static final int QUEUES_PER_STEP = 16;

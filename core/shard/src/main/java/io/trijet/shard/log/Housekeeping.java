@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Periodic maintenance of a shard: watches the disk space and deletes log that is no longer needed.
+/// Periodic maintenance of a shard: monitors disk space and deletes the parts of the log that are no longer needed.
 ///
-/// Owned by the shard's lane. The leader logs `start = P`, by the limits and the disks of the whole cluster
+/// Owned by the shard's lane. The leader logs `start = P`, based on the limits and the disks of the whole cluster
 /// (`ClusterRetention`). Every member deletes below P once that record is safe, as far as its own indexes and
 /// checkpoints allow.
 public final class Housekeeping {
@@ -116,11 +116,11 @@ public final class Housekeeping {
         try {
             if (fullness != Retention.Fullness.FULL) {
                 if (sources.log.hasRoom(bytes + LEFT_BY_MESSAGES_BYTES)) return null;
-                // Filled since the last look, which the sentence tells of.
+                // The disk has filled up since the last measurement, which the error message quotes.
                 gauge();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("room on the disk of " + config.self(), e);
+            throw new UncheckedIOException("disk space of " + config.self(), e);
         }
         context.meter().add(BrokerMetric.SENDS_REFUSED_DISK_FULL, 1);
         return refusal();
@@ -132,8 +132,7 @@ public final class Housekeeping {
     }
 
     private String refusal() {
-        return "the disk of node " + config.self() + " is " + Math.round(diskUsed * 100)
-                + " % full, so nothing is stored; free some space outside of its data directory, or lower retention";
+        return "the disk of node " + config.self() + " is " + Math.round(diskUsed * 100) + " % full, so nothing can be stored; free up space outside its data directory, or lower" + " retention";
     }
 
     public void everySecond(Runnable chore) {
@@ -145,7 +144,8 @@ public final class Housekeeping {
         mayBeginAt = clear;
     }
 
-    /// Hears on the leader, right before it is logged, where the log is to begin. False: not yet.
+    /// `listener` is called on the leader with the new start of the log, just before that is logged. It returns
+    /// false to postpone it.
     public void beforeLogBegins(LongPredicate listener) {
         beforeStart = listener;
     }
@@ -225,7 +225,7 @@ public final class Housekeeping {
         } catch (CorruptRecordException e) {
             // The record that the log would begin with is damaged, and the log looks into it: it goes once it
             // is whole.
-            logger.warn("retention waits for a damaged record: {} node={}", e.getMessage(), config.self());
+            logger.warn("retention is blocked by a corrupt record: {} node={}", e.getMessage(), config.self());
         }
     }
 

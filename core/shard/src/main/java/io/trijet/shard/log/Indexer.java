@@ -23,13 +23,13 @@ import java.nio.ByteOrder;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the log up to the safe end: adds messages to the derived indexes and applies state changes on a
-/// follower. When leadership begins it also reads the tail above the safe end, for the state and the next
-/// queue offsets that belong to the log's end.
+/// Reads the log up to the safe end: adds messages to the derived indexes and, on a follower, applies state changes.
+/// When leadership begins it also reads the tail above the safe end, to obtain the state and the next queue offsets as
+/// of the end of the log.
 ///
-/// Owned by the shard's lane. What a pass made safe is mostly indexed in that pass; a longer walk gives way
-/// between small steps. Each derived thing knows how far it has come, so a walk may begin below it: what a
-/// thing has it is not given again.
+/// Owned by the shard's lane. Records are usually indexed in the pass that made them safe; a longer scan yields between
+/// small steps. Each derived structure tracks its own position, so a scan may begin below it without giving it a record
+/// twice.
 public final class Indexer {
     /// Walked at once when more is safe.
     private static final int FIRST_STEP_BYTES = 1 << 18;
@@ -107,7 +107,7 @@ public final class Indexer {
         hasCaughtUp = false;
     }
 
-    /// `listener` hears after each step in which something was indexed, and when all that was safe is.
+    /// `listener` is called after each step that indexed something, and when all safe records are indexed.
     public void whenWalked(Runnable listener) {
         whenWalked = listener;
     }
@@ -173,7 +173,7 @@ public final class Indexer {
         else if (whenScanned != null) scanOn(bytes);
         boolean catchesUp = !hasCaughtUp && walked >= safeEnd;
         hasCaughtUp |= catchesUp;
-        // Told after it caught up: nothing else may ever be walked.
+        // Also notify on catching up, because there may never be anything else to scan.
         if (isWalk || catchesUp) whenWalked.run();
         if (walked < safeEnd || whenScanned != null) {
             stepPosted = true;

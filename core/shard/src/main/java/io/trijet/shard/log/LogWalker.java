@@ -6,9 +6,9 @@ import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordReader;
 import java.io.IOException;
 
-/// Reads the records of a log in bounded steps. Records that existed when the log was opened are checked,
-/// because an index must not be built from damaged bytes. Newer ones were written or checked by this process;
-/// if they are read a second time they are checked again, because of bit rot.
+/// Reads the records of a log in bounded steps. Records that existed when the log was opened are verified, because an
+/// index must not be built from corrupt bytes. Newer ones were written or verified by this process; if they are read a
+/// second time they are verified again, because of bit rot.
 final class LogWalker {
     private final Log log;
     private long checkedTo;

@@ -14,10 +14,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// About how many bytes a message of each topic takes, for people who want to know which topics are large.
+/// The approximate size of a message of each topic, for operators who want to know which topics are large.
 ///
-/// Any thread may ask. While somebody does, the shard's lane reads the entries of a few messages of each topic in
-/// the consume queues, in short steps with pauses; else it reads nothing.
+/// Readable from any thread. While the sizes are being requested, the shard's lane samples a few consume queue entries
+/// of each topic, in short steps with pauses; otherwise it reads nothing.
 public final class MessageSizes {
     /// For so long after a question the answer is kept new.
     private static final long INTEREST_NANOS = Duration.ofMinutes(1).toNanos();

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /// Estimates how much disk space deleting a shard's log would free. Messages of topics that are kept longer free
 /// nothing, because they are copied to `kept/`, unless an archive takes them from there.
 ///
-/// Owned by the shard's lane. Asked only while the disk is tight.
+/// Owned by the shard's lane. Used only while disk space is low.
 public final class ReclaimableLog {
     /// Parts of a shard that are asked. `isKeptLonger` judges a topic by its name.
     public record Sources(

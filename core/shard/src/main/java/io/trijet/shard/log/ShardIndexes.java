@@ -19,12 +19,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The derived indexes of a shard, each by itself for look-ups and all combined. The only place that lists
-/// them.
+/// The derived indexes of a shard, individually for lookups and combined. The only place that lists them.
 public record ShardIndexes(
         ConsumeQueues queues, KeyIndex keys, PendingTransactions transactions, TimerIndex timers, DerivedIndexes all) {
-    /// Opens what is on the disk. `arrivals` hears of messages that can be served; `failed` hears, once, that
-    /// the disk failed: the node must end.
+    /// Opens the indexes on disk. `arrivals` is notified of messages that can be served; `failed` is called once if
+    /// the disk fails, and the node must then stop.
     public static ShardIndexes open(
             StorageContext context,
             IndexConfig config,
@@ -37,7 +36,7 @@ public record ShardIndexes(
         var transactions =
                 PendingTransactions.open(context, transactionSettings, () -> firstHalfMessage(queues), failed);
         var timers = WaitingMessages.open(context, config, queues, failed);
-        // The consume queues are cut before whoever asks them.
+        // The consume queues are truncated before the indexes that query them.
         var all = List.of(
                 new DerivedIndexes.Part(queues, new QueueFeeder(queues, arrivals)),
                 new DerivedIndexes.Part(keys, new MessageKeys(keys)),

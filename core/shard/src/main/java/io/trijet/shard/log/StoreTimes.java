@@ -10,9 +10,9 @@ import java.util.OptionalLong;
 import java.util.function.LongFunction;
 
 /// Finds the store time of a queue's messages, and messages by store time. Store times do not decrease within a queue
-/// unless a clock was wrong, so a search reads about twenty messages, each checked; after a wrong clock it may begin at
-/// a message before the right one. So it does among archived messages, which are not read: each counts as young as the
-/// youngest of its file. Owned by the shard's lane.
+/// unless a clock was wrong, so a search reads and verifies about twenty messages. After a wrong clock it may return a
+/// message before the correct one. The same holds for archived messages, which are not read: each is given the time of
+/// the newest message in its file. Owned by the shard's lane.
 public final class StoreTimes {
     private final ConsumeQueues queues;
     private final Log log;
@@ -23,8 +23,8 @@ public final class StoreTimes {
         this(queues, log, _ -> OptionalLong.empty());
     }
 
-    /// `archived` tells when the youngest message of a file was stored whose records are not here, by the position of
-    /// one of them.
+    /// `archived` returns the store time of the newest message in a file whose records are not local, given the
+    /// position of one of them.
     public StoreTimes(ConsumeQueues queues, Log log, LongFunction<OptionalLong> archived) {
         this.queues = queues;
         this.log = log;

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.PriorityQueue;
 
-/// Counts the messages of one topic for its `TopicSize`, each once, in the log's order. Reads only their entries in
-/// the consume queues. Owned by the shard's lane.
+/// Counts the messages of one topic for its `TopicSize`, each once, in log order. Reads only their consume queue
+/// entries. Owned by the shard's lane.
 final class TopicCount {
     private final ConsumeQueues queues;
     private final String topic;

@@ -31,16 +31,17 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides from where on the messages of topics are served that have a retention of their own. The leader alone
-/// decides, by its clock, and logs it (`TOPIC_START`): so all replicas serve the same, and none serves again what
-/// was too old.
+/// Decides the position from which the messages of a topic with its own retention are served. Only the leader decides,
+/// by its clock, and logs the result (`TOPIC_START`), so all replicas serve the same messages and none serves an
+/// expired one again.
 ///
-/// A topic may have a time (`reserve.time`), a size (`reserve.size`) or both: then the first that is exceeded counts.
+/// A topic may have a time limit (`reserve.time`), a size limit (`reserve.size`) or both, in which case the first one
+/// exceeded applies.
 ///
-/// The messages of a topic whose start lies below the log's are kept besides the log (`MessageKeeper`). So a topic
-/// that is to be kept longer gets a start before the log loses any of its messages.
+/// The messages of a topic whose start lies below the log's are kept outside the log (`MessageKeeper`). A topic with a
+/// longer retention therefore gets a start before the log loses any of its messages.
 ///
-/// Owned by the shard's lane. Looks at some topics each second, and at nothing where no topic has such a retention.
+/// Owned by the shard's lane. Checks some topics each second, and does nothing if no topic has its own retention.
 public final class TopicRetention {
     private static final Logger logger = LoggerFactory.getLogger(TopicRetention.class);
 
@@ -233,7 +234,7 @@ public final class TopicRetention {
             if (end > begin(topic)) found.put(topic, end);
         } catch (CorruptRecordException e) {
             logger.warn(
-                    "retention of a topic waits for a damaged record: {} topic={} node={}",
+                    "retention of a topic is blocked by a corrupt record: {} topic={} node={}",
                     e.getMessage(),
                     topic,
                     context.config().self());

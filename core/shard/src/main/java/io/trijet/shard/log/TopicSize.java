@@ -4,10 +4,10 @@ package io.trijet.shard.log;
 import java.util.ArrayDeque;
 import java.util.OptionalLong;
 
-/// The size of a topic's youngest messages, as many as fit into `mostBytes`, and where they begin.
+/// The size and start of a topic's newest messages, as many as fit into `mostBytes`.
 ///
-/// Messages are added in the log's order, and leave in pieces from the oldest on. Pieces have a 256th of `mostBytes`
-/// each, or one record: so this takes little memory for any topic. The youngest record always stays. Pure.
+/// Messages are added in log order and removed in chunks, oldest first. A chunk is 1/256 of `mostBytes`, or one record,
+/// so this needs little memory for any topic. The newest record always stays. Pure.
 final class TopicSize {
     private static final int PIECES = 256;
 

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds where topics begin whose messages may only take so much room (`TopicSize`).
+/// Finds the start of each topic that has a size limit (`TopicSize`).
 ///
-/// Owned by the shard's lane, which counts in short steps with pauses. A new leader counts anew what there is, from
-/// the oldest message on: until it is through, a topic may be larger than allowed, and none is ever cut too far.
+/// Owned by the shard's lane, which counts in short steps with pauses. A new leader recounts from the oldest message:
+/// until it is done a topic may exceed its limit, but none is ever trimmed too far.
 final class TopicSizes {
     private static final Logger logger = LoggerFactory.getLogger(TopicSizes.class);
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
@@ -77,7 +77,7 @@ final class TopicSizes {
         step();
     }
 
-    /// Tells of each topic that has, or had, more messages than may stay: those below the position must go.
+    /// Reports each topic that exceeds, or exceeded, its limit: its messages below the position must be deleted.
     void forEachStart(ObjLongConsumer<String> action) {
         for (var count : counts.values()) count.size().start().ifPresent(start -> action.accept(count.topic(), start));
     }
@@ -104,7 +104,7 @@ final class TopicSizes {
         } catch (CorruptRecordException e) {
             current = null;
             logger.warn(
-                    "the size of a topic waits for a damaged index: {} topic={} node={}",
+                    "measuring a topic is blocked by a corrupt index: {} topic={} node={}",
                     e.getMessage(),
                     count.topic(),
                     context.config().self());

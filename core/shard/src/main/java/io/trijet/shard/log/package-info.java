@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Work that follows the commit log: indexing, checkpoints and retention. It answers no request.
+/// Background work that follows the commit log: indexing, checkpoints and retention. It handles no requests.
 ///
-/// Start with `Indexer`, which feeds what is safe to the state and to the indexes that `ShardIndexes` lists.
-/// `Checkpointer` and `Housekeeping` let the log become shorter.
+/// Start with `Indexer`, which feeds safe records to the state and to the indexes that `ShardIndexes` lists.
+/// `Checkpointer` and `Housekeeping` allow old parts of the log to be deleted.
 @NullMarked
 package io.trijet.shard.log;
 

@@ -28,8 +28,8 @@ import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds a message by the physical offset that a client names. The offset comes from outside and may be anything:
-/// what lies there counts only if the consume queue's entry of the message found there points back to it.
+/// Finds a message by the physical offset that a client supplies. The offset is untrusted input: the bytes there count
+/// as a message only if that message's consume queue entry points back to them.
 ///
 /// Owned by the shard's lane.
 public final class MessageFinder {
@@ -143,7 +143,7 @@ public final class MessageFinder {
             return Optional.empty();
         } catch (CorruptRecordException e) {
             meter.add(BrokerMetric.DAMAGED_READS, 1);
-            logger.error("damaged bytes are not served: position={} why={}", position, e.getMessage());
+            logger.error("corrupt bytes are not served: position={} why={}", position, e.getMessage());
             return Optional.empty();
         }
     }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Gives messages their place and appends them: one record for what belongs together, encoded in place.
+/// Assigns messages their location and appends them: one record for messages that belong together, encoded in place.
 ///
 /// Owned by the shard's lane. On the wire a physical offset is the shard's number and the position of the
 /// message's first byte.
@@ -94,7 +94,7 @@ public final class MessageWriter {
         }
     }
 
-    /// What clients and tools are told of a message at this position.
+    /// The physical offset that clients and tools see for a message at this position.
     public long physicalOffset(long position) {
         return shardBase + position;
     }
@@ -126,18 +126,18 @@ public final class MessageWriter {
         return maxPayloadBytes;
     }
 
-    /// Why an append of so many bytes must be refused now; null if there is room.
+    /// Why an append of this many bytes must be rejected now; null if there is capacity.
     public SendCapacity.@Nullable Refusal refusal(int payloadBytes) {
         return room.refusal(payloadBytes);
     }
 
-    /// Appends messages of one queue as one record: all or none. The caller has asked `Appender.isOpen`, the
-    /// size and `refusal`. The waiter is told later, never before this returns.
+    /// Appends messages of one queue atomically, as one record. The caller has checked `Appender.isOpen`, the size
+    /// and `refusal`. The listener is notified later, never before this returns.
     public Stored append(QueueKey queue, List<MessageDraft> drafts, int payloadBytes, AppendListener waiter) {
         return appendTelling(queue, drafts, payloadBytes, _ -> waiter);
     }
 
-    /// The same for a waiter that will tell where the messages went.
+    /// The same, for a listener that will report where the messages were stored.
     public Stored appendTelling(
             QueueKey queue, List<MessageDraft> drafts, int payloadBytes, Function<Stored, AppendListener> waiter) {
         assert payloadBytes == payloadBytes(drafts) : payloadBytes + " is not " + payloadBytes(drafts);

@@ -6,10 +6,10 @@ import io.trijet.storage.index.QueueKey;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The next offset of each queue at the log's end: what the leader numbers messages with.
+/// The next offset of each queue at the end of the log, from which the leader numbers messages.
 ///
-/// Owned by the shard's lane. Taken from the index, which ends at the safe end, and a scan from there to the
-/// end when leadership begins; void when it ends.
+/// Owned by the shard's lane. Built when leadership begins, from the index, which ends at the safe end, and a scan from
+/// there to the end of the log; invalid once leadership ends.
 public final class NextQueueOffsets {
     private static final int FEW = 1024;
 

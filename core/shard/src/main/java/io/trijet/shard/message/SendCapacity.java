@@ -8,10 +8,10 @@ import io.trijet.shard.append.PendingAppends;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Capacity for one more message: limits how many wait to become safe, and checks that the disk has room.
+/// Checks capacity for one more message: limits how many wait to become safe, and checks that the disk has space.
 ///
-/// Owned by the shard's lane. `diskRefusal` is asked with a number of bytes, and says why the disk does not
-/// take them; null if it does.
+/// Owned by the shard's lane. `diskRefusal` takes a number of bytes and returns why the disk cannot accept them; null
+/// if it can.
 public record SendCapacity(PendingAppends pending, LongFunction<@Nullable String> diskRefusal, Meter meter) {
     /// Error for the sender, as a code of `ResponseCode` and words for people.
     public record Refusal(int code, String remark) {}
@@ -21,7 +21,7 @@ public record SendCapacity(PendingAppends pending, LongFunction<@Nullable String
     Refusal refusal(int bytes) {
         if (!pending.hasRoom(bytes)) {
             meter.add(BrokerMetric.SENDS_BUSY, 1);
-            return new Refusal(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many sends wait to become safe; try again");
+            return new Refusal(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many sends are waiting for acknowledgement; try again");
         }
         var why = diskRefusal.apply(bytes);
         return why == null ? null : new Refusal(ResponseCode.SERVICE_NOT_AVAILABLE, why);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Messages as records of the log: `MessageWriter` gives each its queue offset and appends it,
-/// `MessageFinder` finds it again. Which sends are valid is decided in the module `broker`.
+/// Messages as log records: `MessageWriter` assigns each its queue offset and appends it, and `MessageFinder` looks it
+/// up. The `broker` module decides which sends are valid.
 @NullMarked
 package io.trijet.shard.message;
 

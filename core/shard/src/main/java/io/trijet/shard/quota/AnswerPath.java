@@ -5,9 +5,9 @@ import io.trijet.environment.Address;
 import io.trijet.environment.Connection;
 import io.trijet.environment.Lane;
 
-/// A client's connection for one request, whose answer concerns a quota.
+/// A wrapper of a client's connection for one request whose response is subject to a quota.
 ///
-/// Equal to that of the client's other requests: what is limited for a connection, or ends with it, is one for all.
+/// It equals the wrappers of the client's other requests, so per-connection limits and state are shared by all of them.
 abstract class AnswerPath implements Connection {
     final Connection client;
 

@@ -7,7 +7,8 @@ import io.trijet.environment.Lane;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The ids of remoting clients by their address, from their heartbeats: requests do not carry them. Any thread.
+/// The ids of remoting clients by address, taken from their heartbeats, because requests do not carry them.
+/// Thread-safe.
 final class ClientNames {
     private record Named(String id, Connection connection) {}
 

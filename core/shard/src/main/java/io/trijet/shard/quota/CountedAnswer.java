@@ -5,9 +5,9 @@ import io.trijet.environment.Connection;
 import io.trijet.protocol.FrameHead;
 import java.lang.foreign.MemorySegment;
 
-/// Counts the messages that a client gets.
+/// Counts the messages that a client receives.
 final class CountedAnswer extends AnswerPath {
-    /// Hears of each part of an answer that leaves.
+    /// Called for each part of a response that is sent.
     interface Counter {
         void count(long messages, long bytes);
     }

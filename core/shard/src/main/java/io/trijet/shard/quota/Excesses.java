@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Counts who was above which quota, for metrics and the log. Any thread.
+/// Counts quota violations by quota entity and kind, for metrics and the log. Thread-safe.
 ///
-/// `MOST` are told apart, and each has a line in the log once a minute at most. Whoever kept the quota for an hour
-/// makes room for others.
+/// Up to `MOST` are tracked separately, and each is logged at most once a minute. An entity that has stayed within its
+/// quota for an hour makes room for others.
 public final class Excesses {
     static final int MOST = 500;
     static final long QUIET_NANOS = 3600 * RateLimit.SECOND;
@@ -30,7 +30,7 @@ public final class Excesses {
     private static final int MOST_GROUPS = 20;
     private static final Logger LOG = LoggerFactory.getLogger(Excesses.class);
 
-    /// How many requests were slowed down and refused because somebody was above a quota.
+    /// The number of requests that were throttled and rejected because an entity exceeded a quota.
     public record Total(SettingScope who, QuotaKind kind, long slowed, long refused) {}
 
     private record Key(SettingScope who, QuotaKind kind) {}
@@ -124,7 +124,7 @@ public final class Excesses {
         long next = tally.nextLineNanos.get();
         if (nowNanos - next < 0 || !tally.nextLineNanos.compareAndSet(next, nowNanos + LOG_INTERVAL_NANOS)) return;
         LOG.warn(
-                "above a quota who={} {}={} slowed={} refused={}",
+                "quota exceeded who={} {}={} slowed={} refused={}",
                 excess.who(),
                 excess.kind().key(),
                 excess.kind().text(excess.limit()),

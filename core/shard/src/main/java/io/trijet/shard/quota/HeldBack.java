@@ -8,8 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Requests and answers that are held back because somebody is above a quota. Any thread hands them over; each goes
-/// on on the lane.
+/// Requests and responses that are delayed because a quota is exceeded. Any thread may submit them; each resumes on the
+/// lane.
 final class HeldBack {
     static final int MOST = 10_000;
     private static final long MOST_BYTES = 16 << 20;

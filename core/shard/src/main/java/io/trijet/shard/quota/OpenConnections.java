@@ -4,9 +4,9 @@ package io.trijet.shard.quota;
 import io.trijet.environment.Address;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The connections over which somebody sends and receives, by the client's address. Any thread.
+/// The connections over which a quota entity sends and receives, by client address. Thread-safe.
 ///
-/// One that says nothing for a minute does not count: of some it is not heard when they end.
+/// A connection that is idle for a minute no longer counts, because some close without a notification.
 final class OpenConnections {
     static final long SILENCE_NANOS = 60 * RateLimit.SECOND;
 

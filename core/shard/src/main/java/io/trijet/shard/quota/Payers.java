@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// For whom a request counts: its user, client, topic and consumer group, as far as they have quotas. `group` is that
-/// of a pull or pop, whether it has a quota or not.
+/// The quota entities that a request is charged to: its user, client, topic and consumer group, as far as they have
+/// quotas. `group` is that of a pull or pop, whether or not it has a quota.
 record Payers(List<Payer> all, @Nullable String group) {
     record Payer(SettingScope who, QuotaTable.Limits limits, Usage usage) {}
 

@@ -12,8 +12,8 @@ import io.trijet.protocol.name.QuotaKind;
 import io.trijet.shard.request.ArrivedRequest;
 import java.util.List;
 
-/// Slows consumers down: what they got is counted, and their next pull or pop held back until the quota is kept
-/// again. Any thread.
+/// Throttles consumers: what they receive is counted, and their next pull or pop is delayed until they are within the
+/// quota again. Thread-safe.
 final class PullQuotas {
     /// One that is ready to wait for messages does so for 15 s, and gives up after 30 s.
     static final long LONGEST_PULL_NANOS = 5 * RateLimit.SECOND;

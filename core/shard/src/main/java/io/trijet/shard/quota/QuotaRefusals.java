@@ -9,9 +9,9 @@ import io.trijet.shard.request.ArrivedRequest;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Refuses requests of who is far above a quota. Any thread.
+/// Rejects the requests of clients that are far above a quota. Thread-safe.
 ///
-/// The refusal itself is late: a client that tries again at once would else be busier than before.
+/// The rejection itself is delayed; otherwise a client that retries immediately would cause more load than before.
 final class QuotaRefusals {
     static final long DELAY_NANOS = RateLimit.SECOND / 5;
 
@@ -33,9 +33,7 @@ final class QuotaRefusals {
         excesses.refused(excess, now);
         if (request.isOneWay()) return;
         var where = excess.kind().isRate() ? "broker name " + shards.get().get(shard) : "this node";
-        var why = "[QUOTA] " + excess.who() + " is above " + excess.kind().key() + " = "
-                + excess.kind().text(excess.limit()) + " at " + where
-                + ": slow down, or ask the cluster's operators for more";
+        var why = "[QUOTA] " + excess.who() + " exceeds " + excess.kind().key() + " = " + excess.kind().text(excess.limit()) + " at " + where + ": slow down, or ask the cluster's operators for a higher quota";
         var answer = Response.refuse(ResponseCode.SYSTEM_BUSY, why);
         var bodiless = request.withBody(Response.NO_BODY);
         if (!held.hold(now + DELAY_NANOS, why.length(), () -> bodiless.answer(answer))) request.answer(answer);

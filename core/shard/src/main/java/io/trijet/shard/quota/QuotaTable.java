@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The quotas of all users, clients, topics and consumer groups. Immutable.
 ///
-/// Who has no quota of a kind has that of `*`, each for itself.
+/// An entity without its own quota of a kind gets that of `*`, applied to each entity separately.
 record QuotaTable(Map<SettingScope, Limits> limits) {
     private static final Set<Kind> KINDS =
             Arrays.stream(Kind.values()).filter(Kind::hasQuotas).collect(Collectors.toUnmodifiableSet());

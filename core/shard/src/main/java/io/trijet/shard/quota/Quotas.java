@@ -22,11 +22,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps users, clients, topics and consumer groups to their quotas (Kafka: `ClientQuotaManager`). Any thread.
+/// Enforces the quotas of users, clients, topics and consumer groups (Kafka: `ClientQuotaManager`). Thread-safe.
 ///
-/// Asked once for each request of a client, at the node that it enters. Rates count for each broker name apart, so
-/// that they do not depend on which nodes lead. Who is above a quota is slowed down, and refused once that would take
-/// longer than clients wait.
+/// Called once for each client request, on the node where it enters. Rates are counted per shard, so they do not depend
+/// on which nodes are leaders. A client above a quota is throttled, and rejected once the delay would exceed the time
+/// that clients wait.
 public final class Quotas {
     /// Of about 700 bytes each.
     static final int MOST_USAGES = 30_000;
@@ -99,7 +99,7 @@ public final class Quotas {
         return table.isEmpty();
     }
 
-    /// Hands a request to `onward` during this call, or to `later` on the lane, or refuses it.
+    /// Passes a request to `onward` during this call, or to `later` on the lane, or rejects it.
     public void admit(
             ArrivedRequest request, int shard, Consumer<ArrivedRequest> onward, Consumer<ArrivedRequest> later) {
         switch (request.content()) {

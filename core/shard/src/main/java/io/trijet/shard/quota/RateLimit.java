@@ -4,10 +4,10 @@ package io.trijet.shard.quota;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Keeps an average rate, with bursts of at most a second's amount: a token bucket. Any thread.
+/// A token bucket: enforces an average rate, with bursts of at most one second's worth. Thread-safe.
 ///
-/// What is too much is not forgotten: it is paid off in time. So a message that is larger than the rate gets through,
-/// and the rate is kept all the same.
+/// An excess is carried as debt and paid off over time. So a message that is larger than the rate gets through, and the
+/// average rate still holds.
 final class RateLimit {
     static final long SECOND = 1_000_000_000L;
 

@@ -11,12 +11,13 @@ import io.trijet.shard.request.ArrivedRequest;
 import java.util.List;
 import java.util.Optional;
 
-/// Slows producers down: a message is stored at once, and its answer held back until the quota is kept again.
+/// Throttles producers: a message is stored immediately, and its response is delayed until the producer is within the
+/// quota again.
 ///
-/// Any thread. A producer that waits for its answers sends as fast as it may, and messages stay in order. One that
-/// does not wait is refused soon.
+/// Thread-safe. A producer that waits for its responses sends at the permitted rate, and its messages stay in order.
+/// One that does not wait is soon rejected.
 final class SendQuotas {
-    /// Official clients give up after 3 s, and send again what they have no answer to.
+    /// Official clients time out after 3 s and resend what has no response.
     static final long LONGEST_NANOS = RateLimit.SECOND;
 
     private static final int RESULT_BYTES = 200;
@@ -33,7 +34,7 @@ final class SendQuotas {
         this.clock = clock;
     }
 
-    /// Why it is refused; else it is counted.
+    /// Returns why the request is rejected; otherwise charges it.
     Optional<Payers.Excess> take(Payers payers, Request.Send send) {
         long now = clock.nanos();
         var excess = payers.worst(RATES, now);

@@ -5,7 +5,7 @@ import io.trijet.environment.Connection;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
-/// Gives a client its answer not before a time.
+/// Delays a client's response until a given time.
 final class SlowedAnswer extends AnswerPath {
     private final HeldBack held;
     private final long untilNanos;

@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 
-/// How much a user, client or topic has sent and received lately, and over which connections. Any thread.
+/// How much a user, client or topic has recently sent and received, and over which connections. Thread-safe.
 final class Usage {
     private final Map<QuotaKind, RateLimit> rates = new EnumMap<>(QuotaKind.class);
     private final OpenConnections connections;

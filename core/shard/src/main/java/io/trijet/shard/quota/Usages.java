@@ -4,10 +4,10 @@ package io.trijet.shard.quota;
 import io.trijet.protocol.name.SettingScope;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Usage of everybody who has a quota, at each broker name. Any thread.
+/// The usage of every quota entity, per shard. Thread-safe.
 ///
-/// Whoever is idle is forgotten as others come, so there are about twice as many as are active, and never more than
-/// `most`: above it newcomers share one.
+/// Idle entities are evicted as others arrive, so there are about twice as many entries as active entities, and never
+/// more than `most`; beyond that, new entities share one entry.
 final class Usages {
     private static final int FEW = 1000;
 

@@ -22,12 +22,12 @@ import java.lang.foreign.ValueLayout;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A request on its way through this node: what is asked, who asks, from where and since when, and how the answer goes
-/// back. Made once where it enters; then routed, forwarded, kept waiting and handled.
+/// A request on its way through this node: its content, sender, origin and arrival time, and the path for its response.
+/// Created once where it enters, then routed, forwarded, parked and handled.
 ///
-/// `content` is what `fields` and `body` say. The bytes of `body`, in `content` too, are valid until the call ends that
-/// brought them, except in an `own` copy. A request with a `submission` came as a value: it has no fields, and owns its
-/// bytes.
+/// `content` is the decoded form of `fields` and `body`. The bytes of `body`, also those in `content`, are valid only
+/// during the call that delivered them, except in an `own` copy. A request with a `submission` arrived as a value: it
+/// has no fields, and owns its bytes.
 public record ArrivedRequest(
         Command command,
         Request content,
@@ -81,7 +81,7 @@ public record ArrivedRequest(
         return content instanceof Request.EndTransaction;
     }
 
-    /// Another member handed it over, and may ask the next one if it is given back.
+    /// Whether another member forwarded it; that member may try the next leader if it is given back.
     public boolean isForwarded() {
         return connection instanceof MemberConnection;
     }
@@ -173,8 +173,8 @@ public record ArrivedRequest(
         answer(Response.refuse(responseCode, remark));
     }
 
-    /// Nothing of it was done here, nor will be: the member that handed it over may ask another, and a client whose
-    /// connection is closed does so by itself.
+    /// Declares that the request was not and will not be executed here. The member that forwarded it may try
+    /// another node; a client whose connection is closed does so itself.
     public void giveBack(String why) {
         if (connection instanceof MemberConnection member) member.giveBack();
         else connection.close(why);

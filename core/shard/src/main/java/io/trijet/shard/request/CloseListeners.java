@@ -20,7 +20,7 @@ public final class CloseListeners {
         return ended;
     }
 
-    /// It ended: everyone is told once.
+    /// Notifies each listener once that the connection has ended.
     public void end() {
         ended = true;
         for (var next = waiting.poll(); next != null; next = waiting.poll()) next.lane.post(next.task);

@@ -9,10 +9,9 @@ import io.trijet.storage.Log.LogView;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// One request and its single answer.
+/// One request and its single response.
 ///
-/// Owned by the shard's lane. `answer` or `abandon` is called once; the answer to a one-way request is
-/// dropped.
+/// Owned by the shard's lane. `answer` or `abandon` is called once; the response to a one-way request is dropped.
 public final class Exchange {
     private final ArrivedRequest request;
     private final ResponseWriter answers;
@@ -50,7 +49,7 @@ public final class Exchange {
         if (isComplete || isFailed) return;
         isFailed = true;
         if (!answered) request.answer(RequestGuard.FAILED);
-        else if (!request.isOneWay()) connection().close("an answer failed, and part of it may have been sent");
+        else if (!request.isOneWay()) connection().close("sending a response failed, and part of it may have been sent");
         answered = true;
     }
 
@@ -79,15 +78,15 @@ public final class Exchange {
         isComplete = true;
     }
 
-    /// Whoever may answer changed meanwhile: the question goes where it would go if it came only now. Only for
-    /// those that need no body, and that were not executed or are repeatable.
+    /// Routes the request again as if it had just arrived, because the node that may serve it has changed. Only for
+    /// requests that need no body, and that were not executed or are repeatable.
     public void askAgain() {
         if (markAnswered()) again.accept(request.withBody(Response.NO_BODY));
         isComplete = true;
     }
 
-    /// Ends an exchange for which something was stored, which counts also if it is not safe yet: `answer` tells so.
-    /// `whenLost` is why nobody knows what became of it.
+    /// Ends an exchange that stored something which counts even if it is not safe yet; `answer` sends that
+    /// response. `whenLost` is the reason to give if the outcome is unknown.
     public void endStored(AppendOutcome outcome, String whenLost, Runnable answer) {
         switch (outcome) {
             case SAFE, NO_REPLICA, REPLICA_TIMEOUT, FLUSH_TIMEOUT -> guard(answer);

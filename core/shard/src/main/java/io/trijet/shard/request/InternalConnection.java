@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Connection of whoever asks one thing within this process: the node itself, or a client that speaks another protocol.
+/// The connection of a single in-process request, from the node itself or from a client that speaks another protocol.
 ///
-/// Any thread. The listener hears the answer once, on the thread that gives it, or nothing if the connection was
-/// closed: then the outcome is unknown.
+/// Thread-safe. The listener is called once, on the responding thread: with the response, or with empty if the
+/// connection was closed, in which case the outcome is unknown.
 public final class InternalConnection implements Connection {
     private static final Logger LOG = LoggerFactory.getLogger(InternalConnection.class);
 
@@ -53,7 +53,7 @@ public final class InternalConnection implements Connection {
         try {
             hear(Optional.of(FrameCodec.decode(whole, limits)));
         } catch (MalformedFrameException e) {
-            LOG.warn("an answer cannot be read, as if there was none: {}", e.getMessage());
+            LOG.warn("a response cannot be read and is treated as missing: {}", e.getMessage());
             hear(Optional.empty());
         }
     }
@@ -69,7 +69,8 @@ public final class InternalConnection implements Connection {
         whenKnown.accept(answer);
     }
 
-    /// Whoever asked has gone: nobody need go on for the answer, which is heard all the same.
+    /// Signals that the requester has gone: work on the response may stop, but a response is still delivered to the
+    /// listener.
     public void hangUp() {
         closings.end();
     }

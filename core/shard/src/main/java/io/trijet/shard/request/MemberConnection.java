@@ -3,7 +3,7 @@ package io.trijet.shard.request;
 
 import io.trijet.environment.Connection;
 
-/// Stands for a client of another member, which forwarded one request of it.
+/// Represents a client of another member, which forwarded one of its requests.
 public interface MemberConnection extends Connection {
     /// The request was not and will not be executed here.
     void giveBack();

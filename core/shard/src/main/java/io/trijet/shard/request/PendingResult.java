@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /// The connection and the reply of one submitted request. Any thread.
 ///
-/// The listener gets one result, on the thread that gives it: `Unknown` if the connection is closed before.
+/// The listener receives one result, on the responding thread: `Unknown` if the connection is closed first.
 public final class PendingResult implements ValueConnection, Consumer<Result> {
     private final Address remote;
     private final Consumer<Result> listener;

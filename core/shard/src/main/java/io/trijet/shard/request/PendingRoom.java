@@ -42,6 +42,6 @@ public final class PendingRoom {
     /// asynchronous sender, a closed connection sends every sender to another node (RocketMQ:
     /// `MQClientAPIImpl.onExceptionImpl`).
     public String refusal() {
-        return "too many requests wait: max-" + what + " = " + maxCount + ", max-" + what + "-bytes = " + maxBytes;
+        return "too many requests are waiting: max-" + what + " = " + maxCount + ", max-" + what + "-bytes = " + maxBytes;
     }
 }

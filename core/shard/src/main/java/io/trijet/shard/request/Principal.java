@@ -6,8 +6,8 @@ import io.trijet.protocol.name.Language;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A client whose requests enter the node as values: a version 5 client. `release` is its version, `proof` the
-/// signature of its call, and `connection` the end of the network connection on which the call came.
+/// A client whose requests enter the node as values, that is, a version 5 client. `release` is its version, `proof` the
+/// signature of its call, and `connection` the endpoint of the network connection on which the call arrived.
 public record Principal(
         String clientId, Language language, String release, Optional<SignedText> proof, CloseListeners connection) {
     /// The user that it claims to be; null if its call is not signed.

@@ -4,7 +4,7 @@ package io.trijet.shard.request;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// The caller of an operator's query that only reads. Called on the shard's lane, with the result or with `failed`.
+/// The caller of an operator's read-only query. Called on the shard's lane, with the result or with `failed`.
 @FunctionalInterface
 public interface QueryCaller<T> extends Consumer<T> {
     /// A step of the query threw, which is counted and logged. A caller that ignores this runs into its time limit.

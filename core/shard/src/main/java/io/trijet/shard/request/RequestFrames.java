@@ -16,7 +16,7 @@ import io.trijet.protocol.ResponseCode;
 import io.trijet.shard.BrokerMetric;
 import java.util.Optional;
 
-/// Makes requests of remoting frames, and frames of requests that go to another member. Any thread.
+/// Converts remoting frames to requests, and requests that go to another member to frames. Thread-safe.
 public final class RequestFrames {
     private final Clock clock;
     private final Meter meter;
@@ -26,7 +26,7 @@ public final class RequestFrames {
         meter = environment.meter();
     }
 
-    /// Empty for a request that is unknown or malformed: then it is refused.
+    /// Empty for an unknown or malformed request, which is then rejected.
     public Optional<ArrivedRequest> read(Frame frame, Connection connection) {
         var command = Command.of(frame.code());
         if (command.isEmpty()) {

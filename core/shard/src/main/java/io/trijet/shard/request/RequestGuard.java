@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 
 /// Runs a step of a request so that an exception fails that request and not the node.
 ///
-/// Replicated state changes only through appends to the log. So a step that throws without having begun an append
-/// leaves it intact. Any other fault still ends the node: one during or after an append, an I/O error, and an `Error`
-/// other than a failed assertion or a stack overflow.
+/// Replicated state changes only through appends to the log, so a step that throws before it has begun an append leaves
+/// the state intact. Any other failure still stops the node: one during or after an append, an I/O error, and an
+/// `Error` other than a failed assertion or a stack overflow.
 public final class RequestGuard {
     /// The answer to a request that failed.
     public static final Response FAILED =

@@ -24,7 +24,7 @@ public final class RequestHandlers {
         if (previous != null) throw new IllegalStateException("two handlers for " + request.getSimpleName());
     }
 
-    /// Hears what clients answer to our own requests (`Push`). One listener.
+    /// Sets the single listener for clients' responses to the broker's own requests (`Push`).
     public void onResponse(BiConsumer<Frame, Connection> listener) {
         responses = listener;
     }

@@ -8,8 +8,8 @@ import io.trijet.protocol.Result;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The sender of a request that entered the node as a value, and the way back for its result. Without a `principal` it
-/// is the node itself. `key` is the secret with which the principal has signed, once that is verified.
+/// The sender of a request that entered the node as a value, and the return path for its result. Without a `principal`
+/// the sender is the node itself. `key` is the secret with which the principal signed, once that is verified.
 public record Submission(Optional<Principal> principal, Optional<RequestSignature> key, Consumer<Result> reply) {
     public Submission replying(Consumer<Result> other) {
         return new Submission(principal, key, other);

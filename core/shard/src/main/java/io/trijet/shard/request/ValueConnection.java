@@ -8,7 +8,7 @@ import java.lang.foreign.MemorySegment;
 public interface ValueConnection extends Connection {
     @Override
     default void push(MemorySegment bytes) {
-        throw new AssertionError("a frame for " + remote() + ", which takes values");
+        throw new AssertionError("a frame for " + remote() + ", which accepts only values");
     }
 
     @Override

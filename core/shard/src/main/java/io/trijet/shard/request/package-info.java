@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /// The contract between requests and their handlers. Start with `ArrivedRequest`, `RequestHandler` and `Exchange`,
-/// by which a handler answers. Knows no particular handler.
+/// through which a handler responds. Depends on no particular handler.
 @NullMarked
 package io.trijet.shard.request;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 
-/// The disks of this node and, as last reported, of the others. One for each node; any thread.
+/// The disks of this node and, as last reported, of the others. One instance per node; thread-safe.
 public final class ClusterDisks {
     private final NodeConfig config;
     private final NodeReports reports;
@@ -62,8 +62,6 @@ public final class ClusterDisks {
         if (disk.usedPermille() >= 10 * limits.refusePercent()) return Optional.empty();
         if (!DiskPressureRule.isTight(limits, disk) || !DiskPressureRule.isFilledByOtherData(limits, disk))
             return Optional.empty();
-        return Optional.of("the disk is " + disk.usedPermille() / 10 + " % full, and " + disk.fixedPermille() / 10
-                + " % of it are kept messages or other files, so the log is not deleted early; sends are rejected from "
-                + limits.refusePercent() + " % on: free some space, or shorten the retention of topics");
+        return Optional.of("the disk is " + disk.usedPermille() / 10 + " % full, and " + disk.fixedPermille() / 10 + " % of it is kept messages or other files, so the log is not deleted early; sends are" + " rejected from " + limits.refusePercent() + " % on: free up space, or shorten the retention of topics");
     }
 }

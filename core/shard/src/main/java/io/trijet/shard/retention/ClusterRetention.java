@@ -22,12 +22,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The retention of the cluster as this node knows it. Whatever deletes messages asks here, and never this node's own
-/// settings. One for each node; any thread may ask, and the first shard's lane updates it.
+/// The cluster's retention as this node knows it. All code that deletes messages consults this, never the node's own
+/// settings. One instance per node; readable from any thread, and updated by the first shard's lane.
 ///
-/// Nodes report what their files say, and the first shard's leader records the reports in the settings table, so that
-/// a node's values also count while it is down. What an operator has set while the cluster runs is applied on top,
-/// for every node, and so takes effect without the nodes that are down.
+/// Nodes report the values in their configuration files, and the first shard's leader records the reports in the
+/// settings table, so that a node's values also apply while it is down. Values that an operator sets at runtime
+/// override them for every node, and so take effect even while nodes are down.
 public final class ClusterRetention {
     /// The scope of the settings table that has each node's `FileSettings` under its name. Operators cannot name it.
     public static final String FILES_SCOPE = "files";

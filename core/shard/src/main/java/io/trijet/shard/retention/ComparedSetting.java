@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/// A numeric configuration key that decides what is deleted or given up, and that the nodes therefore compare.
-/// A larger value is always the more careful one.
+/// A numeric configuration key that decides what is deleted or given up, and that the nodes therefore compare. A larger
+/// value is always the more conservative one.
 ///
 /// To compare one more key, add a constant. `RetentionAgreement.largest` then returns the cluster's value for it.
 public enum ComparedSetting {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// For each shard of this node, what counts the messages that another retention would delete. Any thread.
+/// For each shard of this node, the counter of the messages that a different retention would delete. Thread-safe.
 public final class DeletionForecasts {
     /// Counts for one shard. Any thread may ask; the answer comes on the shard's lane.
     public interface Forecast {

@@ -5,10 +5,10 @@ import io.trijet.storage.Retention;
 import java.util.Collections;
 import java.util.List;
 
-/// Decides whether a shard deletes its oldest segment before its time because disks are filling up. Pure.
+/// Decides whether a shard deletes its oldest segment early because disks are filling up. Pure.
 ///
-/// Early deletion loses acknowledged messages on every replica. It is therefore allowed only if the shard cannot go on
-/// with the replicas that have room, and can go on once the deletion has relieved the others.
+/// Early deletion loses acknowledged messages on every replica. It is therefore allowed only if the shard cannot
+/// continue with the replicas that have space, and can continue once the deletion has relieved the others.
 final class DiskPressureRule {
     /// Early deletion leaves the logs at least this share of the disk. If other data leaves them less, the logs are
     /// not what fills the disk.

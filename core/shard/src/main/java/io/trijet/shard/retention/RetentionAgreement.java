@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/// The one policy that follows from the settings of all nodes: for each compared setting the most careful value.
+/// The single policy derived from the settings of all nodes: the most conservative value of each compared setting.
 /// Immutable.
 ///
 /// A value that is not known counts as unlimited, because unknown is not permission to delete.

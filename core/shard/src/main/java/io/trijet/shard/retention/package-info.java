@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// What the cluster may delete, although each node has a configuration file and a disk of its own.
+/// Decides what the cluster may delete, given that each node has its own configuration file and disk.
 ///
 /// Start with `ClusterRetention`, which collects the reports of all nodes. `RetentionAgreement` derives one policy
 /// from their settings, and `DiskPressureRule` decides when a full disk justifies deleting early.

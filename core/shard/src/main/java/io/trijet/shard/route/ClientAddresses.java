@@ -9,15 +9,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The client addresses of each shard on each member: one for each shard, as RocketMQ's clients and tools
-/// expect of brokers, or the member's one address for all.
+/// The client addresses of each shard on each member: one per shard, as RocketMQ's clients and tools expect of brokers,
+/// or the member's single address for all shards.
 ///
-/// A member of an earlier version has one for all; so it is with every member until it has told its addresses
-/// (`AddressExchange`). Any thread.
+/// A member of an earlier version has a single address, and so does every member until it has advertised its addresses
+/// (`AddressExchange`). Thread-safe.
 public final class ClientAddresses {
     private final NodeConfig config;
     private final Map<NodeId, List<Address>> told = new ConcurrentHashMap<>();
-    /// Members that are connected and have one address for all shards, or have not told yet.
+    /// Connected members that have one address for all shards, or have not advertised their addresses yet.
     private final Set<NodeId> sharing = ConcurrentHashMap.newKeySet();
 
     public ClientAddresses(NodeConfig config) {
@@ -31,9 +31,9 @@ public final class ClientAddresses {
         return addresses.get(shard < addresses.size() ? shard : 0);
     }
 
-    /// Every shard of every member has an address of its own, so that each request tells by where it comes
-    /// which shard it concerns. A member that is away sends nobody anywhere. Behind a load balancer a request
-    /// may come to any node, so what that node leads tells nothing.
+    /// Whether every shard of every member has its own address, so that the address at which a request arrives
+    /// identifies its shard. A member that is down directs no clients anywhere. Behind a load balancer a request
+    /// may arrive at any node, so the shards that this node leads give no hint.
     public boolean isEveryShardReached() {
         return sharing.isEmpty() || config.publicAddress().isPresent();
     }

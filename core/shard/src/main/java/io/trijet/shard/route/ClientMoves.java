@@ -20,10 +20,10 @@ import java.util.function.BooleanSupplier;
 
 /// Moves remoting clients to another node without a failed request. Any thread.
 ///
-/// Behind a load balancer a client keeps its connection wherever the lead goes. So this node answers one request with
-/// `GO_AWAY` instead of executing it; Java clients from 5.3.2 on connect again, and repeat it there. They give up at a
-/// second such answer, so a new connection is always served. A connection is known from its first heartbeat on:
-/// tools send none, and are left alone. See decision 87.
+/// Behind a load balancer, a client keeps its connection wherever leadership moves. So this node responds to one
+/// request with `GO_AWAY` instead of executing it; Java clients from 5.3.2 on reconnect and repeat the request. They
+/// give up at a second such response, so a new connection is always served. A connection is tracked from its first
+/// heartbeat; tools send none and are never moved. See decision 87.
 public final class ClientMoves {
     /// Time for the load balancer to learn that this node is to be avoided, if a client has come back.
     static final long AVOIDED_NANOS = 2_000_000_000L;
@@ -38,9 +38,9 @@ public final class ClientMoves {
     private static final String INNER_PRODUCER = "CLIENT_INNER_PRODUCER";
 
     private static final Response GO_AWAY =
-            Response.refuse(ResponseCode.GO_AWAY, "connect again: another node serves you better");
+            Response.refuse(ResponseCode.GO_AWAY, "reconnect: another node can serve this client better");
 
-    /// `sinceNanos`: its first heartbeat, or when it was last told to leave.
+    /// `sinceNanos`: the time of its first heartbeat, or when it was last asked to reconnect.
     private record Known(long sinceNanos, boolean isProducer, boolean hasLeft) {}
 
     private final boolean isBalanced;

@@ -8,7 +8,7 @@ import io.trijet.protocol.message.MessageSysFlag;
 import io.trijet.shard.request.ArrivedRequest;
 import java.util.OptionalLong;
 
-/// Lets the transactions that clients began through this node end before the node shuts down. Any thread.
+/// Lets the transactions that clients began through this node finish before the node shuts down. Thread-safe.
 ///
 /// A producer sends its commit one-way to the address that took the half message, and never repeats it. So a node that
 /// shuts down first rejects half messages, which producers retry elsewhere, and serves everything else until the last
@@ -27,7 +27,7 @@ final class HalfMessageGate {
         if (isClosed) {
             request.refuse(
                     ResponseCode.SERVICE_NOT_AVAILABLE,
-                    "the node is shutting down and begins no transaction; send the message to another broker");
+                    "the node is shutting down and accepts no new transactions; send the message to another" + " broker");
             return false;
         }
         lastAdmittedNanos = OptionalLong.of(request.arrivedNanos());

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// The leader of each shard for clients' routes: the one that this node hears, or else one that another member
-/// hears. A link may be cut between this node and a leader whom everyone else reaches, clients too.
+/// The leader of each shard for clients' routes: the one that this node is in contact with, or else one that another
+/// member reports. This node may be partitioned from a leader that all other nodes and the clients can reach.
 ///
-/// What others say counts a while after this node lost the leader: if it died, they know it by then, and say
-/// so no longer.
+/// Other members' reports count only some time after this node lost the leader: if it failed, they have noticed by then
+/// and no longer report it.
 public final class KnownLeaders {
     private static final int BEATS_TO_NOTICE = 5;
 
@@ -45,8 +45,9 @@ public final class KnownLeaders {
         return counts ? told(shard, own) : Optional.empty();
     }
 
-    /// When all that can be known of a shard is known: at once if this node hears its leader, soon if another
-    /// member does, and else `holdNanos` after it was lost, when no election goes on any more. Empty: now.
+    /// The time at which a shard's leadership counts as settled: immediately if this node is in contact with its
+    /// leader, soon if another member is, and otherwise `holdNanos` after the leader was lost, when any election is
+    /// over. Empty means now.
     public OptionalLong settledNanos(int shard, long holdNanos) {
         var own = leads.of(shard);
         if (own.leader().isPresent()) return OptionalLong.empty();
@@ -54,7 +55,7 @@ public final class KnownLeaders {
         return OptionalLong.of(own.sinceNanos() + (isTold ? Math.min(noticeNanos, holdNanos) : holdNanos));
     }
 
-    /// What this node tells the others, at first hand only.
+    /// What this node reports to the others: first-hand knowledge only.
     public List<LeaderClaim> claims() {
         var claims = new ArrayList<LeaderClaim>();
         for (int shard = 0; shard < config.shards().size(); shard++) {

@@ -15,11 +15,11 @@ import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Requests that a node makes for its operators, who come over HTTP: the same that clients and tools send, without
-/// a connection. Whether the operator may make them is checked before.
+/// Requests that a node makes on behalf of operators who use the HTTP API: the same that clients and tools send,
+/// without a connection. The operator is authorized beforehand.
 ///
-/// Any thread. An answer comes on a lane within the request budget; it is empty if there was none, and then what
-/// became of the request is not known.
+/// Thread-safe. The response is delivered on a lane within the request budget; it is empty if none arrived, and the
+/// request's outcome is then unknown.
 public final class OperatorRequests {
     private final NodeConfig config;
     private final RequestRouter router;
@@ -27,7 +27,7 @@ public final class OperatorRequests {
     private final ClientAddresses addresses;
     private final Lane lane;
 
-    /// `lane` hears the answers.
+    /// Responses are delivered on `lane`.
     public OperatorRequests(
             NodeConfig config, RequestRouter router, Forwarder forwarder, ClientAddresses addresses, Lane lane) {
         this.config = config;
@@ -65,7 +65,7 @@ public final class OperatorRequests {
         });
     }
 
-    /// Looks for a message by its physical offset, which also tells the shard.
+    /// Looks up a message by its physical offset, which also identifies the shard.
     public void find(long physicalOffset, Consumer<Optional<MemorySegment>> whenFound) {
         router.ask(
                 router.shardAt(physicalOffset),
@@ -85,7 +85,7 @@ public final class OperatorRequests {
     private int number(String shard) {
         int number = config.shardNumber(shard);
         if (number < 0)
-            throw new IllegalArgumentException("no broker name " + shard + " here, only " + config.shards());
+            throw new IllegalArgumentException("broker name " + shard + " does not exist on this node, which has " + config.shards());
         return number;
     }
 }

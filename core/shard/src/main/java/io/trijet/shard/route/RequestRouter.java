@@ -32,9 +32,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Routes each request that its sender may send to the shard that it concerns. Any thread.
+/// Routes each authorized request to its shard. Thread-safe.
 public final class RequestRouter {
-    private static final String NOT_YET = "this node has not opened that broker name yet: ask another";
+    private static final String NOT_YET = "this node has not opened that broker name yet: use another node";
 
     private final ShardSelector addressing;
     private final NodeConfig config;
@@ -129,7 +129,7 @@ public final class RequestRouter {
             case MEMBERS ->
                 request.refuse(
                         ResponseCode.REQUEST_CODE_NOT_SUPPORTED,
-                        "request code " + request.command().code() + " is for members only: ask a node's HTTP");
+                        "request code " + request.command().code() + " is for members only: use a node's HTTP API");
         }
     }
 
@@ -164,8 +164,7 @@ public final class RequestRouter {
         else askInTurn(ShardSelector.FIRST, others, named.own());
     }
 
-    /// One shard after the other. The client is told of the first that fails; to do all of it again is
-    /// harmless.
+    /// One shard after another. The client receives the first failure; repeating the whole request is harmless.
     private void askInTurn(int shard, List<Integer> others, ArrivedRequest own) {
         if (others.isEmpty()) {
             ask(shard, own);
@@ -173,7 +172,7 @@ public final class RequestRouter {
         }
         // So that each shard says when it is done.
         var catcher = catcher(own.remote(), lane, answer -> {
-            if (answer.isEmpty()) own.connection().close("it is not known what became of " + own.command());
+            if (answer.isEmpty()) own.connection().close("unknown outcome of " + own.command());
             else if (answer.get().code() == ResponseCode.SUCCESS)
                 askInTurn(others.getFirst(), others.subList(1, others.size()), own);
             else own.answer(Response.of(answer.get()));
@@ -181,8 +180,8 @@ public final class RequestRouter {
         ask(shard, own.askedBy(catcher));
     }
 
-    /// Asks one shard of the cluster, whoever leads it, on behalf of a client. Hears on `asker` the answer, or
-    /// that it is not known what became of the question: within the request budget.
+    /// Sends a request to one shard of the cluster, wherever its leader is, on behalf of a client. Delivers the
+    /// response, or the fact that the outcome is unknown, on `asker` within the request budget.
     public void ask(
             int shard, int code, Fields fields, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
         ask(shard, question(code, fields, Response.NO_BODY), onBehalfOf, asker, whenKnown);
@@ -193,7 +192,8 @@ public final class RequestRouter {
         request(question, onBehalfOf, asker, whenKnown).ifPresent(request -> ask(shard, request));
     }
 
-    /// A request of this node's own; empty if the question is malformed, which it hears too.
+    /// Builds a request from this node itself; empty if the request is malformed, which is also reported as its
+    /// response.
     Optional<ArrivedRequest> request(
             Frame question, Address onBehalfOf, Lane asker, Consumer<Optional<Frame>> whenKnown) {
         return frames.read(question, catcher(onBehalfOf, asker, whenKnown));
@@ -209,7 +209,7 @@ public final class RequestRouter {
         return new Frame(HeaderEncoding.ROCKETMQ, code, Language.JAVA, FrameCodec.VERSION, 0, 0, null, fields, body);
     }
 
-    /// Looks for a message of any shard as `MessageFinder.find` does; `whenFound` hears on `asker`.
+    /// Looks up a message of any shard as `MessageFinder.find` does; `whenFound` is called on `asker`.
     public void find(Request.OfMessage request, ArrivedRequest by, Lane asker, Consumer<Found> whenFound) {
         int shard = shardAt(request.physicalOffset());
         shards.get(shard < shards.size() ? shard : ShardSelector.FIRST).find(request, by, asker, whenFound);

@@ -7,7 +7,7 @@ import io.trijet.protocol.Response;
 import io.trijet.protocol.ResponseCode;
 import java.util.Optional;
 
-/// The key-value namespaces in which nodes keep their own state. Clients may read them, and not change them. Pure.
+/// The key-value namespaces in which nodes keep their own state. Clients may read them but not change them. Pure.
 ///
 /// This is checked where a client's request enters the cluster, and not at the leader: nodes of all versions write
 /// there with the same requests, which they forward.
@@ -27,6 +27,6 @@ final class ReservedKeyValues {
         if (!namespace.startsWith(PREFIX)) return Optional.empty();
         return Optional.of(Response.refuse(
                 ResponseCode.NO_PERMISSION,
-                "namespaces that begin with '" + PREFIX + "' are written by the nodes only; choose another name"));
+                "namespaces that begin with '" + PREFIX + "' are reserved for the nodes; choose another name"));
     }
 }

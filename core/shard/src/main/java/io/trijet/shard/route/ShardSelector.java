@@ -12,10 +12,10 @@ import io.trijet.shard.request.ArrivedRequest;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Finds the shard that a request concerns: the one at whose address it arrived.
+/// Selects the shard for a request: the one at whose address it arrived.
 ///
-/// At a node's first address all shards can be reached by their names: clients are sent there by nodes of
-/// earlier versions, and where the shards have no addresses of their own. Any thread.
+/// At a node's first address, all shards can be reached by name: clients are sent there by nodes of earlier versions,
+/// and when shards have no addresses of their own. Thread-safe.
 public final class ShardSelector {
     /// Holds what the cluster has once.
     static final int FIRST = 0;
@@ -58,8 +58,9 @@ public final class ShardSelector {
         return !brokers.isEmpty() && request.fields().indexOf(fieldOfName(request), brokers) >= 0;
     }
 
-    /// The broker names whose topics and subscription groups are meant. As long as some member has one address
-    /// for all shards, tools that mean all and tools that mean one cannot be told apart: then it is all.
+    /// The shards whose topics and subscription groups the request refers to. While some member has one address for
+    /// all shards, a tool that means all cannot be distinguished from one that means one, so the request applies to
+    /// all.
     List<Integer> shardsOf(ArrivedRequest request, int address) {
         boolean isOne = isNamed(request) || addresses.isEveryShardReached();
         return isOne

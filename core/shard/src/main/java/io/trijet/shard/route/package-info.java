@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The way of a client's request to the shard that it concerns, on this node or another,
-/// and the addresses of the shards for clients. Start with `RequestRouter` and `KnownLeaders`. Knows no handler.
+/// Routes a client's request to its shard, on this node or another, and provides the shards' client addresses. Start
+/// with `RequestRouter` and `KnownLeaders`. Depends on no handler.
 @NullMarked
 package io.trijet.shard.route;
 

@@ -10,7 +10,7 @@ import io.trijet.protocol.body.AclInfo;
 import io.trijet.protocol.json.MalformedJsonException;
 import java.util.List;
 
-/// Encodes and decodes users and policies in state changes. A policy is kept as the texts that tools write, in the
+/// Encodes and decodes users and policies in state changes. A policy is stored as the strings that tools write, in the
 /// order of `PolicyEntry`.
 final class AccessCodec {
     private AccessCodec() {}

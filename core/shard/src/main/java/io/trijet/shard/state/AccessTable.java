@@ -12,10 +12,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Users, their roles, and the policies of both, by the user's name; those of a role by `RoleName.asUser`.
+/// Users, their roles, and the policies of both, keyed by user name; a role's policies are keyed by `RoleName.asUser`.
 ///
-/// Immutable and for any thread. A table is equal to itself only: it stays the same object as long as nothing of it
-/// changes.
+/// Immutable and thread-safe. Tables are compared by identity: a table remains the same object as long as its content
+/// does not change.
 public final class AccessTable {
     static final AccessTable EMPTY =
             new AccessTable(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty());

@@ -4,10 +4,10 @@ package io.trijet.shard.state;
 import io.trijet.storage.PersistentMap;
 import io.trijet.storage.kept.ArchivedFile;
 
-/// What a shard has in the archive: the `files` that it reads from there, by where they end, and the `released`
-/// objects that it no longer needs, or not yet, with the time of their release. Immutable.
+/// What a shard has in the archive: the `files` that it reads from there, keyed by end position, and the `released`
+/// objects that it no longer needs, or does not need yet, with their release time. Immutable.
 ///
-/// Only a released object is ever deleted, so the table is the proof that an object may go.
+/// Only a released object is ever deleted, so this table is the proof that an object may be deleted.
 record ArchiveTable(PersistentMap<Long, ArchivedFile> files, PersistentMap<String, Long> released) {
     static final ArchiveTable EMPTY = new ArchiveTable(PersistentMap.empty(), PersistentMap.empty());
 

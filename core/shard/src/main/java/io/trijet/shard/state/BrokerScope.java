@@ -4,8 +4,8 @@ package io.trijet.shard.state;
 import io.trijet.shard.request.Exchange;
 import java.util.List;
 
-/// The broker names that a request about topics or subscription groups concerns: the one that it names, or all
-/// of the cluster if it names none, as requests among nodes do.
+/// The shards to which a request about topics or subscription groups applies: the one that it names, or all shards if
+/// it names none, as requests between nodes do.
 public record BrokerScope(List<String> names, boolean isAll) {
     /// The field with the broker name that a request was asked of (RocketMQ: `RpcRequestHeader`).
     private static final String FIELD = "bname";

@@ -16,10 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// The replicated broker state, built from the log's STATE records: topics, subscription groups, consumer
 /// offsets, popped messages, key values, queue locks, users, settings, the feature level, the nodes, archived files.
 ///
-/// Immutable and for any thread: a change makes another state that shares all that did not change, so keeping
-/// an older one costs next to nothing. `after` is total and deterministic: the same changes in the same order
-/// make the same state on every member, byte for byte in `StateSnapshot`. Topics that every broker has by
-/// itself are not here but in `Topics`.
+/// Immutable and thread-safe: a change creates a new state that shares everything unchanged, so keeping an older state
+/// costs almost nothing. `after` is total and deterministic: the same changes in the same order produce the same state
+/// on every member, byte for byte in `StateSnapshot`. The built-in topics of every broker are in `Topics`, not here.
 public final class BrokerState {
     /// The namespace of key values that has the broker names which an operator closed to producers.
     public static final String CLOSED_BROKERS = "TRIJET_CLOSED_BROKERS";
@@ -124,7 +123,7 @@ public final class BrokerState {
         return optional(offsets.get(group, queue));
     }
 
-    /// A reset that the group's consumers have not been told of.
+    /// A reset of which the group's consumers have not been notified.
     public OptionalLong pendingReset(String group, QueueKey queue) {
         return optional(resets.get(group, queue));
     }
@@ -269,7 +268,7 @@ public final class BrokerState {
         return new BrokerState(catalog, offsets, resets, starts, locks, newDeliveries, keyValues, cluster, archive);
     }
 
-    /// The pop begins where a reset says, so nobody needs to be told of it.
+    /// The pop starts at the reset offset, so no consumer needs to be notified of the reset.
     private BrokerState popped(List<GroupOffset> next) {
         var left = resets;
         for (var each : next) left = left.without(each.group(), each.queue());
@@ -318,7 +317,7 @@ public final class BrokerState {
                 archive);
     }
 
-    /// A queue whose reset no consumer was told of ignores commits.
+    /// A queue ignores commits until a consumer has been notified of its reset.
     private NestedMap<QueueKey, Long> committed(List<GroupOffset> commits) {
         if (resets.size() == 0) return put(offsets, commits);
         var taken = commits.stream()

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// The topics, subscription groups, users and settings of the cluster, which the first shard's log holds and all
 /// shards share.
 ///
-/// Seen as one broker name has them (`of`), or as a whole: then each is there that any broker name has. Immutable
-/// and for any thread; a changed one shares all that did not change. The versions count the changes: tools take
-/// them for data versions.
+/// It can be viewed for one shard (`of`), or as a whole, which includes everything that any shard has. Immutable and
+/// thread-safe; a changed catalog shares everything unchanged. The versions count the changes; tools read them as data
+/// versions.
 public record Catalog(
         ConfigTable<TopicConfig> topicTable,
         ConfigTable<GroupConfig> groupTable,

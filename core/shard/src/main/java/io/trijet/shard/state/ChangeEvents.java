@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Notes in the node's events what a client has changed, and who that was.
+/// Records in the node's events what a client has changed, and which client it was.
 ///
-/// The text does not name the broker name, so that the same change on several of them reads as one. It never has a
-/// secret. The node's own requests come from port 0; whoever made them notes them.
+/// The text omits the broker name, so that the same change on several shards reads as one. It never contains a secret.
+/// The node's own requests come from port 0 and are recorded by the code that makes them.
 public record ChangeEvents(NodeEvents events) {
     private static final int MAX_NAMES = 5;
 

@@ -5,7 +5,7 @@ import io.trijet.replication.FeatureLevel;
 import io.trijet.shard.config.NodeList;
 import io.trijet.shard.state.StateChange.NodesListed;
 
-/// What holds for the whole cluster, as the first shard's log says it: its feature level, and its nodes.
+/// The cluster-wide facts in the first shard's log: the feature level and the nodes.
 record ClusterSettings(int level, NodesListed nodes) {
     static final ClusterSettings FIRST =
             new ClusterSettings(FeatureLevel.FIRST, new NodesListed("", NodeList.AS_FORMED));

@@ -10,10 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The topics, or the subscription groups, of the cluster by name, with what differs by broker name.
+/// The cluster's topics, or its subscription groups, by name, with their per-shard differences.
 ///
-/// Immutable. `stored` is what the log says, `apart` what it means for those that are not the same everywhere. The
-/// version counts the changes.
+/// Immutable. `stored` is what the log contains; `apart` is its decoded form for the entries that differ between
+/// shards. The version counts the changes.
 public record ConfigTable<C extends NamedConfig<C>>(
         PersistentMap<String, C> stored, PersistentMap<String, PerBroker<C>> apart, long version) {
 

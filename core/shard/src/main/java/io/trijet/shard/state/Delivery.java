@@ -3,14 +3,14 @@ package io.trijet.shard.state;
 
 import org.jspecify.annotations.Nullable;
 
-/// Messages of one queue that a pop gave to a consumer and that it has neither acknowledged nor lost: invisible to
-/// the group's other consumers until `dueMillis`.
+/// Messages of one queue that a pop delivered to a consumer, which has neither acknowledged nor lost them. They are
+/// invisible to the group's other consumers until `dueMillis`.
 ///
-/// Bit i of `pending` stands for the message at `firstOffset + i`, so one delivery covers up to 64 neighbouring
-/// messages; the first is always pending. `poppedMillis` is in the receipt handles of these messages: a handle
-/// with another time is spent. `attempt` counts from 1; 0 stands for messages that no consumer has tried.
-/// `attemptId` names the request of an ordered consumer, which gets the same messages if it asks with it again;
-/// else it is empty.
+/// Bit i of `pending` stands for the message at `firstOffset + i`, so one delivery covers up to 64 adjacent messages;
+/// the first is always pending. `poppedMillis` is in the receipt handles of these messages: a handle with a different
+/// time is stale. `attempt` counts from 1; 0 stands for messages that no consumer has tried. `attemptId` identifies the
+/// request of an ordered consumer, which receives the same messages if it repeats the request with that id; otherwise
+/// it is empty.
 public record Delivery(
         long firstOffset, long pending, int attempt, long poppedMillis, long dueMillis, String attemptId) {
     /// Messages that one delivery can cover.
@@ -19,7 +19,7 @@ public record Delivery(
     public Delivery {
         if (firstOffset < 0 || (pending & 1) == 0 || attempt < 0)
             throw new IllegalArgumentException(
-                    "no delivery: offset " + firstOffset + ", pending " + pending + ", attempt " + attempt);
+                    "invalid delivery: offset " + firstOffset + ", pending " + pending + ", attempt " + attempt);
     }
 
     /// Messages that no consumer has had yet, and that are visible by any clock.

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An immutable sorted map of maps: values by a name and a key, such as offsets by consumer group and queue.
 ///
-/// A changed one shares all that did not change. A name without keys is not kept. `size` counts the values.
+/// A changed map shares everything unchanged. A name without keys is removed. `size` counts the values.
 record NestedMap<K extends Comparable<? super K>, V>(PersistentMap<String, PersistentMap<K, V>> byName, int size) {
     /// One value.
     record Element<K, V>(String name, K key, V value) {}

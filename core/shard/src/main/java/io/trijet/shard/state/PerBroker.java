@@ -12,15 +12,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The settings of one topic or subscription group on each broker name, where they differ.
+/// The settings of one topic or subscription group on each shard, where they differ.
 ///
-/// The log has one config for the whole cluster. What differs is in an attribute of it, as JSON: for each broker name
-/// that has the topic, what it has instead of RocketMQ's defaults. Nodes that do not know the attribute keep it and
-/// go by the config itself, which is that of the first of these names. If they change the config the two no longer
-/// fit, and the config counts for all.
+/// The log has one config for the whole cluster. The differences are in one of its attributes, as JSON: for each shard
+/// that has the topic, the values that differ from RocketMQ's defaults. Nodes that do not understand the attribute
+/// preserve it and use the config itself, which is that of the first of these shards. If they change the config, the
+/// two no longer match, and the config applies to all shards.
 ///
-/// `byBroker` is empty where all broker names have `common`. `leaving` is the name that the next deletion record
-/// concerns alone: see `CatalogDeletions` in the module `broker`.
+/// `byBroker` is empty if all shards have `common`. `leaving` is the only shard to which the next deletion record
+/// applies: see `CatalogDeletions` in the `broker` module.
 public record PerBroker<C extends NamedConfig<C>>(C common, SortedMap<String, C> byBroker, Optional<String> leaving) {
     /// Attributes of ours, which no client sees or sets.
     public static final String BROKERS = "trijet.brokers";

@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// The deliveries of one queue to one consumer group: what is invisible there. Immutable; a message is in one
-/// delivery at most.
+/// The deliveries of one queue to one consumer group, that is, its invisible messages. Immutable; a message is in at
+/// most one delivery.
 ///
-/// Kept by offset, and by the time at which messages become visible again, so that every question costs
-/// O(log n).
+/// Indexed by offset and by the time at which messages become visible again, so that every query costs O(log n).
 public final class QueueDeliveries {
     static final QueueDeliveries NONE = new QueueDeliveries(PersistentMap.empty(), PersistentMap.empty(), 0, 0);
 

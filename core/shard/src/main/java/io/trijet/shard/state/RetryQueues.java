@@ -4,7 +4,7 @@ package io.trijet.shard.state;
 import io.trijet.protocol.name.Names;
 import io.trijet.storage.index.QueueKey;
 
-/// Aliases under which a popping group receives the messages of its retry topic. Pure.
+/// The aliases under which a POP consumer group receives the messages of its retry topic. Pure.
 ///
 /// Each queue of the retry topic has an alias in every other topic: a queue id above all real ones. A message of the
 /// retry topic is delivered, and acknowledged, under the alias in the topic that it was first sent to. Its queue offset

@@ -3,10 +3,10 @@ package io.trijet.shard.state;
 
 import io.trijet.protocol.access.SecretUse;
 
-/// The secret that a user had before the last one: both are valid until the leader of the first shard ends that, at
-/// `untilMillis` or when an operator says so.
+/// A user's previous secret. Both secrets are valid until the first shard's leader ends the rotation, at `untilMillis`
+/// or at an operator's request.
 ///
-/// `newUsedMillis` and `formerUsedMillis` are about a minute exact; 0: not used since the rotation.
+/// `newUsedMillis` and `formerUsedMillis` are accurate to about a minute; 0 means not used since the rotation.
 public record SecretRotation(String formerSealed, long untilMillis, long newUsedMillis, long formerUsedMillis) {
     SecretRotation after(SecretUse use) {
         return new SecretRotation(

@@ -8,11 +8,10 @@ import java.util.Collection;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Settings that hold for the cluster and are changed while it runs (Kafka: dynamic configuration): values by
-/// scope and key.
+/// The cluster-wide settings that are changed at runtime (Kafka: dynamic configuration): values by scope and key.
 ///
-/// Immutable and for any thread. The version rises with each change and is the same on all members. A node keeps
-/// keys that it does not know: one of a later version set them.
+/// Immutable and thread-safe. The version increases with each change and is the same on all members. A node preserves
+/// unknown keys, which a node of a later version has set.
 public final class SettingsTable {
     static final SettingsTable EMPTY = new SettingsTable(NestedMap.empty(), 0);
 

@@ -6,9 +6,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Publishes the first shard's topics and subscription groups to the other shards of this node.
 ///
-/// `shown` may be asked from any thread; all else belongs to the first shard's lane. Only what is safe is
-/// shown, and never something older than was shown before, unless the log itself was cut below it: a group
-/// that acts on it (a message is stored in a topic) acts on what stays.
+/// `shown` may be called from any thread; everything else is owned by the first shard's lane. Only safe state is
+/// published, and never an older one than before, unless the log itself was truncated below it. So a shard that acts on
+/// the catalog, for example by storing a message in a topic, acts on durable state.
 public final class SharedCatalog {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Catalog shown = Catalog.EMPTY;
@@ -74,8 +74,8 @@ public final class SharedCatalog {
         tell();
     }
 
-    /// Hears, on the first shard's lane, that another catalog is shown, or that it is known or current now.
-    /// Any thread.
+    /// Registers a listener that is called on the first shard's lane when another catalog is published, or the
+    /// catalog becomes known or current. Thread-safe.
     public void listen(Runnable listener) {
         listeners.add(listener);
     }

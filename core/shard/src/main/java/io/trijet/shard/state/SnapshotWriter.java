@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
-/// Writes a checkpoint, as drawn in `StateSnapshot`, in as many steps as its caller likes.
+/// Writes a checkpoint, in the layout shown in `StateSnapshot`, in as many steps as the caller chooses.
 ///
-/// What it writes is immutable, so the state may change between the steps. Owned by whoever takes the checkpoint.
+/// Its input is immutable, so the state may change between steps. Owned by the code that takes the checkpoint.
 public final class SnapshotWriter {
     /// Elements that are written one after the other.
     private record Part<T>(Iterator<T> elements, Consumer<T> write) {

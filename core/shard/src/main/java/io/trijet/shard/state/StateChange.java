@@ -12,8 +12,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 
-/// A change of the broker state: the payload of one STATE record. Applied by `BrokerState`, written by
-/// `StateChangeCodec`. A change that a node does not know stops it: skipping it would make replicas differ.
+/// A change of the broker state: the payload of one STATE record. Applied by `BrokerState`, encoded by
+/// `StateChangeCodec`. An unknown change stops the node, because skipping it would make replicas diverge.
 public sealed interface StateChange {
     /// Topics are created or replaced, all of them or none.
     record TopicsPut(List<TopicConfig> topics) implements StateChange {
@@ -54,7 +54,7 @@ public sealed interface StateChange {
         }
     }
 
-    /// The consumer was told of the reset of this queue.
+    /// The consumer was notified of the reset of this queue.
     record ResetTaken(String group, QueueKey queue) implements StateChange {}
 
     /// The group starts to consume the topic on this shard, at a time when the topic has `queueCounts` read queues on

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/// Encodes and decodes state changes: one byte for the kind, then its fields in the order of its record. A
-/// list is a count (i32) and its elements, a text a length and UTF-8, a queue its topic and queue id. Codes
-/// are for ever.
+/// Encodes and decodes state changes: one byte for the kind, then the fields in the order of its record. A list is a
+/// count (i32) and its elements, a string is a length and UTF-8, and a queue is its topic and queue id. Codes never
+/// change.
 public final class StateChangeCodec {
     static final int TOPICS_PUT = 1;
     private static final int TOPICS_DELETED = 2;
@@ -185,13 +185,13 @@ public final class StateChangeCodec {
         try {
             return NodeList.parse(text);
         } catch (IllegalArgumentException e) {
-            throw new UnknownStateException("a list of nodes: " + e.getMessage());
+            throw new UnknownStateException("a node list: " + e.getMessage());
         }
     }
 
     private static int level(int level) {
         if (level > FeatureLevel.NEWEST)
-            throw new UnknownStateException("feature level " + level + ", this version knows " + FeatureLevel.NEWEST);
+            throw new UnknownStateException("feature level " + level + ", this version supports up to " + FeatureLevel.NEWEST);
         return level;
     }
 

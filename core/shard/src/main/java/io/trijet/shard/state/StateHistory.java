@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 /// The broker state at the log's end and at its safe end, so that changes that are not safe can be rolled
 /// back.
 ///
-/// Owned by the shard's lane. States share what did not change, so keeping one for each change that is not
-/// safe yet costs as much as the changes.
+/// Owned by the shard's lane. States share everything unchanged, so keeping one per change that is not yet safe costs
+/// only as much as the changes.
 final class StateHistory {
     /// State after the record that ends at `end`.
     private record Version(long end, BrokerState state) {}
@@ -43,7 +43,7 @@ final class StateHistory {
         while (!unsafe.isEmpty() && unsafe.getFirst().end <= position) safe = unsafe.removeFirst();
     }
 
-    /// Takes back what is not safe.
+    /// Rolls back the changes that are not safe.
     void rewind() {
         unsafe.clear();
     }

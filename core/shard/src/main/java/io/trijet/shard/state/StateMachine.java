@@ -21,12 +21,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Applies changes to the broker state: the leader proposes a change and applies it as it appends it; a
-/// follower applies what is safe. Consumer offsets are gathered into one record for each batch interval.
+/// Applies changes to the broker state: the leader proposes a change and applies it as it appends it; a follower
+/// applies it once it is safe. Consumer offsets are batched into one record per batch interval.
 ///
-/// Owned by the shard's lane. On the leader the state is that of the log's end, so it may hold changes that
-/// are not safe: they become visible to clients at once, are answered when safe, and are taken back when the
-/// lead is lost.
+/// Owned by the shard's lane. On the leader the state reflects the end of the log, so it may hold changes that are not
+/// safe: they are visible to clients immediately, are acknowledged when safe, and are rolled back if leadership is
+/// lost.
 public final class StateMachine {
     /// A batch of offsets is appended early when it holds this many: with the longest names it fits a small
     /// record.
@@ -77,13 +77,12 @@ public final class StateMachine {
         history.safe(position);
     }
 
-    /// What is wrong with a change because of its size; empty if it can be proposed. Whoever proposes what a
-    /// client has put together asks first.
+    /// Why a change is too large; empty if it can be proposed. Call this before proposing a change that is built
+    /// from client input.
     public Optional<String> fault(StateChange change) {
         int bytes = StateChangeCodec.encode(change).length;
         if (bytes <= maxChangeBytes) return Optional.empty();
-        return Optional.of("it takes " + bytes + " bytes in the log; one change may take " + maxChangeBytes
-                + ": ask for less at once");
+        return Optional.of("the change needs " + bytes + " bytes in the log; the maximum is " + maxChangeBytes + ": split the request");
     }
 
     /// Why the group's offsets in these queues cannot be kept; empty if they are already, or there is room.
@@ -92,12 +91,11 @@ public final class StateMachine {
         long added =
                 queues.stream().filter(queue -> offset(group, queue).isEmpty()).count();
         if (added == 0 || state().offsetCount() + gatheredAnew + added <= maxOffsets) return Optional.empty();
-        return Optional.of("there are " + maxOffsets + " consumer offsets already: max-consumer-offsets; delete"
-                + " groups that nobody uses");
+        return Optional.of("the maximum of " + maxOffsets + " consumer offsets is reached: max-consumer-offsets; delete unused groups");
     }
 
-    /// Appends the change, applies it, and tells the waiter what became of its record. False if this member
-    /// does not lead: nothing happened.
+    /// Appends the change, applies it, and reports the record's outcome to the listener. Returns false, with no
+    /// effect, if this member is not the leader.
     public boolean propose(StateChange change, AppendListener whenKnown) {
         assert lane.isCurrent();
         if (!appender.isOpen()) return false;
@@ -148,7 +146,8 @@ public final class StateMachine {
         history.apply(end, StateChangeCodec.decode(payload));
     }
 
-    /// Takes back what is not safe: who led does no longer. What was gathered was meant for another log.
+    /// Rolls back the changes that are not safe, after a loss of leadership. The batched offsets were meant for
+    /// another log.
     public void rewind() {
         history.rewind();
         forgetGathered();

@@ -12,7 +12,7 @@ import io.trijet.shard.request.Exchange;
 import java.util.List;
 import java.util.Optional;
 
-/// Proposes state changes for requests, and answers once their outcome is known.
+/// Proposes state changes for requests, and responds once their outcome is known.
 ///
 /// Owned by the shard's lane.
 public final class StateProposals {
@@ -35,9 +35,9 @@ public final class StateProposals {
         this.leadership = leadership;
     }
 
-    /// Answers with `whenSafe` once the change is safe and every live member knows it. Refuses if this node
-    /// does not lead, or if it is more than one record holds; says so if the change is stored here and not
-    /// safe.
+    /// Responds with `whenSafe` once the change is safe and every live member knows it. Rejects the request if this
+    /// node is not the leader or the change does not fit into one record. If the change is stored here but not
+    /// safe, the response says so.
     public void make(StateChange change, Exchange exchange, Response whenSafe) {
         make(List.of(change), exchange, whenSafe);
     }
@@ -45,7 +45,7 @@ public final class StateProposals {
     /// The same for several, one behind the other: all or none are proposed.
     public void make(List<StateChange> changes, Exchange exchange, Response whenSafe) {
         if (!waiting.hasRoom(0)) {
-            exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes wait to become safe; try again");
+            exchange.refuse(ResponseCode.SYSTEM_BUSY, "[OVERLOAD] too many changes are waiting to be committed; try again");
             return;
         }
         var fault =
@@ -68,14 +68,14 @@ public final class StateProposals {
             case NO_REPLICA ->
                 exchange.refuse(
                         ResponseCode.SLAVE_NOT_AVAILABLE,
-                        "changed on this node only: no slave is connected; it lasts once a slave has it");
+                        "changed on this node only: no slave is connected; the change is durable once a slave" + " has it");
             case REPLICA_TIMEOUT ->
                 exchange.refuse(
                         ResponseCode.FLUSH_SLAVE_TIMEOUT, "changed on this node; no slave confirmed it in time");
             case FLUSH_TIMEOUT ->
                 exchange.refuse(
                         ResponseCode.FLUSH_DISK_TIMEOUT, "changed on this node; its disk did not confirm it in time");
-            case UNKNOWN -> exchange.abandon("leadership was lost while a change waited: its outcome is not known");
+            case UNKNOWN -> exchange.abandon("leadership was lost while a change was pending: its outcome is unknown");
         }
     }
 }

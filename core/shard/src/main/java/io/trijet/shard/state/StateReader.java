@@ -6,8 +6,7 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/// Reads what `StateWriter` wrote. Every length is checked: bytes that are not a state are an
-/// `UnknownStateException`.
+/// Reads what `StateWriter` wrote. Every length is checked: invalid bytes cause an `UnknownStateException`.
 final class StateReader {
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -55,13 +54,13 @@ final class StateReader {
 
     void end() {
         if (at != bytes.byteSize()) {
-            throw new UnknownStateException((bytes.byteSize() - at) + " bytes too many after byte " + at);
+            throw new UnknownStateException((bytes.byteSize() - at) + " trailing bytes after byte " + at);
         }
     }
 
     private long take(long length) {
         if (length > bytes.byteSize() - at) {
-            throw new UnknownStateException("wanted " + length + " bytes at byte " + at + " of " + bytes.byteSize());
+            throw new UnknownStateException("expected " + length + " bytes at byte " + at + " of " + bytes.byteSize());
         }
         long start = at;
         at += length;

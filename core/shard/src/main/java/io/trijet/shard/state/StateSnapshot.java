@@ -6,8 +6,8 @@ import java.lang.foreign.MemorySegment;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Content of a checkpoint, which is also sent as a snapshot to a replica that is far behind: the broker state
-/// after every record below a position, and what else cannot be read from the log above it. Written by
+/// The content of a checkpoint, which is also sent as a snapshot to a replica that is far behind: the broker state
+/// after all records below a position, and everything else that cannot be read from the log above it. Written by
 /// `SnapshotWriter`; equal states give equal bytes.
 ///
 /// ```
@@ -16,9 +16,9 @@ import java.util.TreeMap;
 ///    queue = topic, queue id, next offset
 ///    state = topics version 8 ┼ groups version 8 ┼ count 4 ┼ (length 4, change)…
 /// ```
-/// No message below is younger than the newest timestamp. The log start is the highest that a leader has
-/// logged below: who begins from here deletes up to it like everyone else. The next offset of each queue goes
-/// with it because the messages below may be gone.
+/// No message below the position is newer than the newest timestamp. The log start is the highest that a leader has
+/// logged below the position, so a replica that starts from here deletes up to it like every other. The next offset of
+/// each queue is included because the messages below may be gone.
 public record StateSnapshot(
         BrokerState state, long newestTimestamp, long logStart, SortedMap<QueueKey, Long> nextOffsets) {
     static final int FORMAT = 2;

@@ -5,7 +5,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// A growing big-endian byte buffer. Text is written as its length in bytes (i32) and UTF-8.
+/// A growable big-endian byte buffer. A string is written as its length in bytes (i32) and UTF-8.
 final class StateWriter {
     private byte[] bytes;
     private int length;

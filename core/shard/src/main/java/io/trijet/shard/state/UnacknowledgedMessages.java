@@ -6,8 +6,8 @@ import io.trijet.storage.index.QueueKey;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The messages of one stored queue that a popping group's offset has passed and that are not acknowledged. They count
-/// as lag. For a retry queue this includes the deliveries under all its aliases (`RetryQueues`). Immutable.
+/// The messages of one stored queue that a POP consumer group's offset has passed and that are not acknowledged. They
+/// count as lag. For a retry queue this includes the deliveries under all its aliases (`RetryQueues`). Immutable.
 public final class UnacknowledgedMessages {
     private final List<QueueDeliveries> parts = new ArrayList<>();
 

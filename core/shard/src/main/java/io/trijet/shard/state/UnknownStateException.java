@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.state;
 
-/// Bytes of a STATE record or a checkpoint that this version cannot read. The node stops: going on without the change
-/// would make it differ from the other members.
+/// Thrown for a STATE record or a checkpoint that this version cannot read. The node stops, because continuing without
+/// the change would make it diverge from the other members.
 public final class UnknownStateException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -3,8 +3,8 @@ package io.trijet.shard.state;
 
 import java.util.Optional;
 
-/// A user of the cluster. `sealedSecret` is what `UserSecrets` made of the secret: the log has nothing else of it.
-/// While the secret is rotated, the one before is valid, too.
+/// A user of the cluster. `sealedSecret` is the secret as sealed by `UserSecrets`; the log holds it in no other form.
+/// During a rotation the previous secret is also valid.
 public record User(
         String name, String sealedSecret, boolean isSuper, boolean isEnabled, Optional<SecretRotation> rotation) {
     /// One with a single secret.

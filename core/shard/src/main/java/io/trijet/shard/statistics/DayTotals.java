@@ -3,9 +3,8 @@ package io.trijet.shard.statistics;
 
 import io.trijet.environment.Clock;
 
-/// Messages produced and consumed since the process started, without those of system topics, and how many it
-/// had been at the last two midnights of this machine's time zone (RocketMQ: `BrokerStats`). Owned by the
-/// shard's lane.
+/// The messages produced and consumed since the process started, excluding system topics, and the totals at the last
+/// two midnights in this machine's time zone (RocketMQ: `BrokerStats`). Owned by the shard's lane.
 public final class DayTotals {
     private static final long DAY_MILLIS = 86_400_000;
 

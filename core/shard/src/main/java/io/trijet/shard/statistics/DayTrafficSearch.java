@@ -9,8 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds what had the most traffic over the last day, in steps: the lane does other work between them. Owned by the
-/// shard's lane.
+/// Finds what had the most traffic over the last day, in steps that yield the lane. Owned by the shard's lane.
 public final class DayTrafficSearch {
     /// Of each kind, those with the most bytes.
     static final int MOST = 1_000;

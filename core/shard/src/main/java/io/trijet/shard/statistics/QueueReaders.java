@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// Who last pulled each queue for each consumer group at this replica. Of too many, those that were pulled longest ago
-/// are forgotten. Owned by the shard's lane.
+/// The client that last pulled each queue for each consumer group on this replica. Beyond a limit, the least recently
+/// pulled entries are evicted. Owned by the shard's lane.
 public final class QueueReaders {
     static final int MAX_QUEUES = 10_000;
 

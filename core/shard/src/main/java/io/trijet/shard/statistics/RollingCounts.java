@@ -5,8 +5,8 @@ import java.util.Arrays;
 
 /// Counts of one kind of traffic and their sums over the last minute, hour and day.
 ///
-/// Like RocketMQ's `StatsItem`, but what came since the last sample counts too. Samples are closed when
-/// somebody counts or asks: an idle one costs nothing. Owned by the shard's lane.
+/// Like RocketMQ's `StatsItem`, but includes the traffic since the last sample. Samples are closed lazily, on a count
+/// or a query, so an idle instance costs nothing. Owned by the shard's lane.
 public final class RollingCounts {
     /// What is counted. Calls come first: without any there is nothing else.
     private static final int CALLS = 0;

@@ -5,8 +5,8 @@ import java.util.Arrays;
 
 /// The last samples of a few counts, oldest first, in as few bytes as their size allows. Immutable.
 ///
-/// A sample is its counts one after the other, each in groups of seven bits, the lowest first; the highest bit
-/// says that more follow. The first count is 0 only if all are: then nothing else is written.
+/// A sample is its counts in sequence, each a varint: groups of seven bits, lowest first, with the high bit set if more
+/// follow. The first count is 0 only if all are, and then nothing else is written.
 final class SampleRing {
     static final SampleRing NONE = new SampleRing(new byte[0], 0);
 

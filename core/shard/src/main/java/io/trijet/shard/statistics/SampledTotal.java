@@ -3,8 +3,8 @@ package io.trijet.shard.statistics;
 
 import java.util.Locale;
 
-/// A total that only grows, and how fast it grew over the last ten seconds, minute and ten minutes (RocketMQ:
-/// `StoreStatsService`). Sampled every second. Owned by the shard's lane.
+/// A monotonic total, and its rate over the last ten seconds, minute and ten minutes (RocketMQ: `StoreStatsService`).
+/// Sampled every second. Owned by the shard's lane.
 public final class SampledTotal {
     private static final int SECONDS = 600;
 
@@ -27,7 +27,7 @@ public final class SampledTotal {
         taken = Math.min(taken + 1, samples.length);
     }
 
-    /// Per second over 10 s, 1 min and 10 min, separated by blanks as RocketMQ's tools read them.
+    /// The rates per second over 10 s, 1 min and 10 min, separated by spaces as RocketMQ's tools expect.
     public String perSecond() {
         return String.format(Locale.ROOT, "%.1f %.1f %.1f", rate(10), rate(60), rate(SECONDS));
     }

@@ -8,8 +8,8 @@ import io.trijet.protocol.name.Names;
 import io.trijet.storage.index.QueueKey;
 import java.util.List;
 
-/// Message counters of one broker name on this node since the process started, for tools; the metrics have the
-/// same.
+/// The message counters of one shard on this node since the process started, for tools; the metrics expose the same
+/// values.
 ///
 /// Owned by the shard's lane.
 public final class TrafficCounters {
@@ -55,7 +55,7 @@ public final class TrafficCounters {
         in(topic, 1, bytes);
     }
 
-    /// A consumer of the group could not process a message, and this copy was appended, or waits.
+    /// A consumer of the group could not process a message, and this copy was appended, possibly with a delay.
     public void sentBack(String group, MessageDraft copy, long bytes) {
         var origin = copy.properties().get(PropertyNames.RETRY_TOPIC).orElseThrow();
         statistics.sentBack(group, origin);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.statistics;
 
-/// Quantity that is summed up for one kind of traffic.
+/// The quantity that is summed for one kind of traffic.
 public enum TrafficKind {
     MESSAGES,
     BYTES,

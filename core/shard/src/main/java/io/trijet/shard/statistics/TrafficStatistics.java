@@ -10,8 +10,8 @@ import io.trijet.storage.index.QueueKey;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Traffic of one broker name on this node over the last minute, hour and day: all of it, by topic, by sender, and
-/// by consumer group and topic (RocketMQ: `BrokerStatsManager`).
+/// The traffic of one shard on this node over the last minute, hour and day: in total, by topic, by sender, and by
+/// consumer group and topic (RocketMQ: `BrokerStatsManager`).
 ///
 /// Owned by the shard's lane. Counting is a look-up and a few additions.
 public final class TrafficStatistics {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Table of delay levels: the time that each one waits. The first level is 1 (RocketMQ: `messageDelayLevel`).
+/// The table of delay levels and their delays. The first level is 1 (RocketMQ: `messageDelayLevel`).
 public record DelayLevels(List<Duration> delays) {
     private static final int MAX_LEVELS = 1000;
     private static final List<Unit> UNITS = List.of(
@@ -24,11 +24,11 @@ public record DelayLevels(List<Duration> delays) {
     public DelayLevels {
         delays = List.copyOf(delays);
         if (delays.isEmpty() || delays.size() > MAX_LEVELS)
-            throw new IllegalArgumentException("expected 1 to " + MAX_LEVELS + " delay levels, were " + delays.size());
+            throw new IllegalArgumentException("expected 1 to " + MAX_LEVELS + " delay levels, was " + delays.size());
         for (var delay : delays)
             if (delay.isNegative() || delay.isZero() || delay.compareTo(DelayLimits.LONGEST) > 0)
                 throw new IllegalArgumentException(
-                        "a delay level waits above 0 and at most " + DelayLimits.LONGEST.toDays() + "d, not " + delay);
+                        "a delay level must be above 0 and at most " + DelayLimits.LONGEST.toDays() + "d, was " + delay);
     }
 
     /// Reads `1s 5s 10m 2h 1d`: a number and its unit for each level.
@@ -41,7 +41,7 @@ public record DelayLevels(List<Duration> delays) {
     private static Duration delay(String text) {
         var unit = text.isEmpty() ? Optional.<Unit>empty() : unit(text.charAt(text.length() - 1));
         if (unit.isEmpty() || !text.matches("[0-9]{1,9}."))
-            throw new IllegalArgumentException("expected delays as 1s 5m 2h 1d, was '" + text + "'");
+            throw new IllegalArgumentException("expected delays such as 1s 5m 2h 1d, was '" + text + "'");
         return unit.get().length.multipliedBy(Long.parseLong(text.substring(0, text.length() - 1)));
     }
 

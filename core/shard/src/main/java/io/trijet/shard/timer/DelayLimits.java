@@ -4,11 +4,11 @@ package io.trijet.shard.timer;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Limits for delayed messages. A refusal names the limit.
+/// Limits for delayed messages. A rejection names the limit.
 ///
-/// `levels` are the delays that a message names by number, up to `maxDelay` it may name its own. What a
-/// consumer failed with comes back after `retryDelay`, or, without one, after the level of its number of tries.
-/// `recallMessages`: a producer may take back what waits.
+/// `levels` are the delays that a message selects by number; it may also specify its own, up to `maxDelay`. A message
+/// that a consumer failed to process is redelivered after `retryDelay` or, if that is unset, after the level for its
+/// number of attempts. With `recallMessages`, a producer may cancel a pending message.
 public record DelayLimits(
         DelayLevels levels, Duration maxDelay, Optional<Duration> retryDelay, boolean recallMessages) {
     /// Ten years.

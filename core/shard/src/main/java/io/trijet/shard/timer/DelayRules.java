@@ -8,7 +8,7 @@ import io.trijet.protocol.message.MessageProperties;
 import java.util.List;
 import java.util.Optional;
 
-/// Rules for the delivery time of a message that asks for a delay, or that a consumer failed with. Pure.
+/// Rules for the delivery time of a message that requests a delay, or that a consumer failed to process. Pure.
 public final class DelayRules {
     private static final int FIRST_RETRY_LEVEL = 3;
 
@@ -20,8 +20,7 @@ public final class DelayRules {
         boolean isTooLong = delay instanceof Delay.Until(long due)
                 && due - nowMillis > limits.maxDelay().toMillis();
         if (!isTooLong) return Optional.empty();
-        return Optional.of("the delay is longer than max-delay = "
-                + limits.maxDelay().toSeconds() + "s: choose a shorter one, or raise that");
+        return Optional.of("the delay is longer than max-delay = " + limits.maxDelay().toSeconds() + "s: choose a shorter one, or raise the limit");
     }
 
     /// Empty for what is delivered at once.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.shard.timer;
 
-/// Delivery time of a delayed message. `level` is that of its delay, or 0 if it named a time of its own.
+/// The delivery time of a delayed message. `level` is its delay level, or 0 if it specified its own time.
 public record Schedule(int level, long dueMillis) {}

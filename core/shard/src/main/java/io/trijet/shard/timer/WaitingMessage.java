@@ -11,11 +11,11 @@ import io.trijet.storage.index.TimerKey;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
-/// A message that waits for its time, as it stands in the log: under a topic of the broker's own, with the real one
-/// and the time in its properties, as in RocketMQ (`HookUtils`, `TimerMessageStore`).
+/// A pending delayed message as it is stored in the log: under a system topic, with the real topic and the delivery
+/// time in its properties, as in RocketMQ (`HookUtils`, `TimerMessageStore`).
 ///
-/// What ends its waiting refers to it by `preparedTransactionOffset`, the position where it stands: the delivered
-/// message, a copy further up in the log, or the note that it was recalled. No client can set that field. Pure.
+/// The record that ends its wait refers to its position by `preparedTransactionOffset`: the delivered message, a copy
+/// later in the log, or the marker that it was recalled. No client can set that field. Pure.
 public final class WaitingMessage {
     private static final String[] DELAYS = {
         PropertyNames.DELAY_LEVEL,
@@ -58,7 +58,7 @@ public final class WaitingMessage {
                 message.body());
     }
 
-    /// Properties without a wish for a delay.
+    /// The properties without those that request a delay.
     public static MessageProperties withoutDelay(MessageProperties properties) {
         if (!isAskedFor(properties)) return properties;
         var editor = properties.edit();

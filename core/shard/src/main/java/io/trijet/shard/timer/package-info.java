@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Delayed messages: when one is due, and how it stands in the log meanwhile (docs/decisions/0043).
+/// Delayed messages: when one is due, and how it is stored in the log until then (docs/decisions/0043).
 ///
-/// Start with `DelayRules`. `storage.index.TimerIndex` has the messages that wait,
-/// and the package `timer` of the module `broker` delivers them. Imports no other package of this module.
+/// Start with `DelayRules`. `storage.index.TimerIndex` holds the pending messages, and the `timer` package of the
+/// `broker` module delivers them. Imports no other package of this module.
 @NullMarked
 package io.trijet.shard.timer;
 

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The topics that one broker name has: those of the catalog, and those that every broker has by itself
-/// (RocketMQ: `TopicConfigManager`).
+/// The topics of one shard: those in the catalog, and the built-in topics of every broker (RocketMQ:
+/// `TopicConfigManager`).
 ///
-/// Owned by the shard's lane. A system topic that was changed is in the catalog and counts as it is there.
+/// Owned by the shard's lane. A system topic that was changed is in the catalog, whose version takes precedence.
 public final class BrokerTopics {
     private final NodeConfig config;
     private final String broker;
@@ -64,7 +64,7 @@ public final class BrokerTopics {
         return ofOthers;
     }
 
-    /// The topic as routes and tools are told of it; null if the broker name does not have it.
+    /// The topic as exposed to routes and tools; null if the shard does not have it.
     public @Nullable TopicConfig own(String name) {
         var created = known().topic(name);
         return created == null ? system().get(name) : created;

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// The topics of all broker names of the cluster. Owned by the first shard's lane.
+/// The topics of all shards of the cluster. Owned by the first shard's lane.
 public final class ClusterTopics {
     private final NodeConfig config;
     private final Supplier<? extends Catalog> catalog;
@@ -67,7 +67,7 @@ public final class ClusterTopics {
     public BrokerTopics of(String broker) {
         var topics = byBroker().get(broker);
         if (topics == null)
-            throw new IllegalArgumentException("no broker name " + broker + ", only " + byBroker.keySet());
+            throw new IllegalArgumentException("broker name " + broker + " does not exist; the broker names are " + byBroker.keySet());
         return topics;
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The topics that every broker has without creation (RocketMQ: `TopicConfigManager`). Pure.
+/// The built-in topics that every broker has without creating them (RocketMQ: `TopicConfigManager`). Pure.
 public final class SystemTopics {
     private static final int READ_WRITE = Permission.READ_WRITE;
     private static final int TEMPLATE = READ_WRITE | Permission.INHERIT;

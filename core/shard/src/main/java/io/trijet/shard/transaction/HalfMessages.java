@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The messages of the log that a transaction consists of (RocketMQ: `TransactionalMessageBridge`,
-/// `EndTransactionProcessor`). Pure.
+/// The log messages that make up a transaction (RocketMQ: `TransactionalMessageBridge`, `EndTransactionProcessor`).
+/// Pure.
 public final class HalfMessages {
     /// Half messages that one record of checks names at most: their positions fit into its properties.
     static final int MAX_CHECKED = 1000;
@@ -139,7 +139,7 @@ public final class HalfMessages {
     public static @Nullable String fault(Request.EndTransaction decision, StoredMessage half) {
         var group = half.properties().get(PropertyNames.PRODUCER_GROUP);
         if (!group.equals(Optional.of(decision.producerGroup())))
-            return "the half message is of producer group " + group.orElse("") + ", not " + decision.producerGroup();
+            return "the half message belongs to producer group " + group.orElse("") + ", not " + decision.producerGroup();
         if (half.queueOffset() != decision.halfQueueOffset())
             return "the half message has queue offset " + half.queueOffset() + ", not " + decision.halfQueueOffset();
         return null;

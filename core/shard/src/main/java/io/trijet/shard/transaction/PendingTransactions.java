@@ -21,11 +21,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The half messages without a decision, as a derived index of the log.
+/// The undecided half messages, as a derived index of the log.
 ///
-/// Owned by the shard's lane. Saved every so many bytes of log, so that a restart reads only what came after.
-/// A half message that the log no longer has was decided, for the leader keeps the log from the oldest
-/// undecided one on: what is missing here can always be made from the log that is left.
+/// Owned by the shard's lane. Saved after a fixed amount of log, so that a restart reads only what follows. The leader
+/// retains the log from the oldest undecided half message on, so one that is no longer in the log was decided, and
+/// anything missing here can be rebuilt from the remaining log.
 public final class PendingTransactions implements LogIndex, IndexFeeder {
     private static final String DIRECTORY = "transactions";
     /// Written before the lane looks at what else there is: well under a millisecond.
@@ -49,7 +49,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
     /// `savedEveryBytes` of log. No half message waits longer than `longestImmunityMillis` for its first check.
     public record Settings(TransactionLimits limits, int most, long savedEveryBytes, long longestImmunityMillis) {}
 
-    /// Tells the position of a record below which there is no half message.
+    /// Returns the position of a record below which there is no half message.
     public interface FirstHalfMessage {
         long record() throws IOException;
     }
@@ -62,8 +62,8 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         this.first = first;
     }
 
-    /// Opens what is on the disk. `first` is asked where nothing is. `failed` hears, once, that the disk
-    /// failed: the node must end.
+    /// Opens the index on disk. `first` is consulted if there is none. `failed` is called once if the disk fails,
+    /// and the node must then stop.
     public static PendingTransactions open(
             StorageContext context, Supplier<Settings> settings, FirstHalfMessage first, Consumer<IOException> failed)
             throws IOException {
@@ -88,7 +88,7 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
         pending = pending.with(transaction.position(), transaction);
     }
 
-    // ---- What the leader asks and tells
+    // ---- The leader's queries and updates
 
     public int count() {
         return pending.size();
@@ -101,11 +101,10 @@ public final class PendingTransactions implements LogIndex, IndexFeeder {
 
     /// Why a half message is not taken, for people.
     public String refusal() {
-        return pending.size() + " transactions have no decision yet, max-pending-transactions is " + settings.get().most
-                + ": see whether their producers answer checks";
+        return pending.size() + " transactions are undecided, max-pending-transactions is " + settings.get().most + ": check whether their producers respond to transaction checks";
     }
 
-    /// `listener` hears after each step in which the index was fed.
+    /// `listener` is called after each step that fed the index.
     public void whenFed(Runnable listener) {
         whenFed = listener;
     }

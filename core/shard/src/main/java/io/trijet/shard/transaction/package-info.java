@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Transactional messages: `HalfMessages` says how one stands in the log, `PendingTransactions` is the index of those
-/// without a decision (docs/decisions/0044). The module `broker` decides them and asks producers.
+/// Transactional messages: `HalfMessages` defines how one is stored in the log, and `PendingTransactions` indexes the
+/// undecided ones (docs/decisions/0044). The `broker` module decides them and checks back with producers.
 @NullMarked
 package io.trijet.shard.transaction;
 
