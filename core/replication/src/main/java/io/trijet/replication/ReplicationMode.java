@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication;
 
-/// Mode of a cluster: who must have a message before it is safe.
+/// The replication mode of a cluster: which members must have a message before it is safe.
 public enum ReplicationMode {
     /// One node, no replica.
     SINGLE,

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// An immutable picture of a shard's replication as this member knows it, for people, metrics and tests.
+/// An immutable snapshot of a shard's replication state as this member knows it, for operators, metrics and tests.
 ///
-/// `trouble` says why nothing is acknowledged although this member leads, or why it does not count; empty when
-/// all is well. `hasCaughtUp`: this member has been in sync, or has led, since it started. `cutBytes` and
-/// `cutMessages` are what was cut here since the start, or what returning members told this leader that they
-/// cut. `voters` says whose votes and copies count, as far as that is safe.
-/// `changes` are the last ones of this member's standing, oldest first.
+/// `trouble` explains why nothing is acknowledged although this member is the leader, or why it does not count toward
+/// the quorum; empty when healthy. `hasCaughtUp`: this member has been in sync, or the leader, at some time since it
+/// started. `cutBytes` and `cutMessages` are what was truncated here since the start, or what rejoining members
+/// reported to this leader as truncated. `voters` is the committed voting configuration. `changes` are this member's
+/// most recent role changes, oldest first.
 public record ReplicationView(
         String shard,
         ReplicationMode mode,
@@ -33,8 +33,8 @@ public record ReplicationView(
         List<LeadershipChange> changes,
         List<ReplicaView> replicas) {
 
-    /// The members whose votes and copies count (`raft`; elsewhere all). While they change, a majority of `next`
-    /// is needed, too; otherwise `next` is empty.
+    /// The members whose votes and replicas count (`raft`; in other modes all members). During a membership change
+    /// a majority of `next` is required too; otherwise `next` is empty.
     public record VotersView(Set<NodeId> now, Set<NodeId> next) {
         public VotersView {
             now = Set.copyOf(now);
@@ -48,9 +48,9 @@ public record ReplicationView(
 
     /// One member of the shard. On a follower, only its own row and the leader's are exact.
     ///
-    /// `end` is how far it has written, `flushed` how far it has forced; `inSync` whether it is connected and
-    /// has caught up. `state` and `reason` come from the failure detector, `silentMillis` is the age of its
-    /// last sign of life.
+    /// `end` is how far the replica has written, `flushed` how far it has fsynced; `inSync` whether it is connected
+    /// and has caught up. `state` and `reason` come from the failure detector, and `silentMillis` is the time since
+    /// its last sign of life.
     public record ReplicaView(
             NodeId node,
             String role,

@@ -5,7 +5,8 @@ import io.trijet.environment.NodeId;
 import java.util.List;
 import java.util.Set;
 
-/// What the replication of a shard needs to know of where the nodes stand, and tells of this one's disk. Any thread.
+/// Provides a shard's replication with the zones of the nodes, and receives its measurements of this node's disk.
+/// Thread-safe.
 public interface Sites {
     /// For a cluster without zones, in which nobody looks for slow nodes.
     Sites NONE = new Sites() {};
@@ -25,6 +26,6 @@ public interface Sites {
         return true;
     }
 
-    /// A force that acknowledgements wait for took so long.
+    /// Reports the duration of an fsync that acknowledgements wait for.
     default void forced(long nanos) {}
 }

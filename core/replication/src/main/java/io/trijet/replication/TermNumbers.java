@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication;
 
-/// Term numbers of `async` and `sync`: `round * 1024 + node number`, so that no two members ever open the same
-/// one.
+/// Term numbers of `async` and `sync`: `round * 1024 + node number`, so that no two members ever open the same term.
 public final class TermNumbers {
     public static final int MEMBERS = 1024;
 
@@ -17,7 +16,7 @@ public final class TermNumbers {
 
     /// The member that alone may open `term`. Term 0 was opened by nobody.
     public static int opener(long term) {
-        assert term > 0 : "nobody opens term " + term;
+        assert term > 0 : "no member can open term " + term;
         return (int) (term % MEMBERS);
     }
 }

@@ -8,6 +8,6 @@ public sealed interface TransferOutcome {
     /// `to` leads in `term`, as far as this member knows.
     record Transferred(NodeId to, long term) implements TransferOutcome {}
 
-    /// The leadership did not move. `why` tells the obstacle and what to do.
+    /// Leadership did not move. `why` describes the obstacle and what to do.
     record Refused(String why) implements TransferOutcome {}
 }

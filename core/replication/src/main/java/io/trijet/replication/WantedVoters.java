@@ -4,7 +4,8 @@ package io.trijet.replication;
 import io.trijet.environment.NodeId;
 import java.util.Set;
 
-/// Which nodes are to vote in a shard, and have its log, as the cluster's state says it. Asked on the shard's lane.
+/// The nodes that should be voters of a shard and hold its replicas, according to the cluster state. Called on the
+/// shard's lane.
 public interface WantedVoters {
     /// Nobody ever changed them.
     WantedVoters AS_FORMED = Set::of;

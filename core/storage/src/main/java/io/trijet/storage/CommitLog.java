@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The commit log on disk, in segment files (RocketMQ: `CommitLog`). `append` collects records in memory,
-/// `write` costs one system call per pass, `persist` one force per pass.
+/// The commit log on disk, in segment files (RocketMQ: `CommitLog`). `append` buffers records in memory, `write` costs
+/// one system call per pass, `persist` one fsync per pass.
 ///
-/// Owned by its lane, except for reading. After a failed write or force every change throws: only a new start,
-/// which runs recovery, may trust the files again.
+/// Owned by its lane, except for reading. After a failed write or fsync every modification throws: the files can be
+/// trusted again only after a restart, which runs recovery.
 ///
-/// Every method of `Log` stands here, most in a line or two: the work is done by the parts. That makes the file long.
+/// This class implements every method of `Log`, most by delegating to a component in a line or two, which is why the
+/// file is long.
 public final class CommitLog implements Log {
     private static final Logger LOG = LoggerFactory.getLogger(CommitLog.class);
     private static final String DIRECTORY = "log";
@@ -93,8 +94,7 @@ public final class CommitLog implements Log {
         var base = history.base();
         boolean foreign = base.position() == 0 && base.chain() != identity.chainSeed();
         if (foreign)
-            throw new IOException("this log belongs to another cluster or group, not to group " + identity.shard()
-                    + " of cluster " + identity.clusterId());
+            throw new IOException("this log belongs to another cluster or broker name, not to broker name " + identity.shard() + " of cluster " + identity.clusterId());
         var mark = DurableMark.open(context, history, config.markInterval().toNanos());
         try {
             var log = new CommitLog(context, config, history, mark, policy);
@@ -251,7 +251,7 @@ public final class CommitLog implements Log {
         }
     }
 
-    /// Called after the listener was told, since only the next start needs to know.
+    /// Called after the listener was notified, since only the next start needs this.
     private void remember(LogPoint point) {
         try {
             restartPoint.moveTo(point);
@@ -272,7 +272,7 @@ public final class CommitLog implements Log {
 
     /// Called first in every change.
     private void refuseAfterFailure() throws IOException {
-        assert context.lane().isCurrent() : "changed outside of its lane";
+        assert context.lane().isCurrent() : "modified outside of its lane";
         if (failure != null)
             throw new IOException(
                     "the log accepts no writes after a disk failure; restart the node, which recovers the log: "
@@ -300,7 +300,7 @@ public final class CommitLog implements Log {
     public long truncateTo(long position) throws IOException {
         if (position > end() || position < startPosition())
             throw new IllegalArgumentException(
-                    "cannot cut at " + position + ", the log is " + startPosition() + " to " + end());
+                    "cannot truncate at " + position + ", the log spans " + startPosition() + " to " + end());
         write();
         long oldEnd = end();
         if (position == oldEnd) return 0;
@@ -323,7 +323,7 @@ public final class CommitLog implements Log {
         tailCut.cut(point, oldEnd);
         history.cutTo(point.position(), segments.startOf(point.position()));
         continueAt(point);
-        // Appends that waited for a force before the cut wait for this one.
+        // Appends that waited for an fsync before the truncation wait for this one.
         persist();
     }
 
@@ -395,7 +395,7 @@ public final class CommitLog implements Log {
         }
         continueAt(previous);
         damage.persisted();
-        LOG.warn("log restarted empty at={}", previous);
+        LOG.warn("log reset to empty at={}", previous);
     }
 
     // ---- reading
@@ -417,7 +417,7 @@ public final class CommitLog implements Log {
 
     @Override
     public LogView glance(long position, int maxBytes) throws CorruptRecordException {
-        assert context.lane().isCurrent() : "glanced at outside of its lane";
+        assert context.lane().isCurrent() : "read outside of its lane";
         if (position < startPosition()) return older.record(position);
         if (position >= writtenEnd() || !tail.holds(position)) return view(position, maxBytes);
         return tail.glance(position, maxBytes);
@@ -507,7 +507,7 @@ public final class CommitLog implements Log {
         }
     }
 
-    /// Writes and forces what is not durable yet. On the lane, or once the lane has ended.
+    /// Writes and fsyncs what is not durable yet. On the lane, or once the lane has terminated.
     @Override
     public void close() {
         isClosed = true;
@@ -527,7 +527,8 @@ public final class CommitLog implements Log {
         for (var segment : segments.list())
             if (segment.forced() < Math.min(segment.end(), end()))
                 segment.file().force();
-        // A force under way may still fail, so only what is known to be durable counts. The next start checks the rest.
+        // An fsync in progress may still fail, so only what is known to be durable counts. The next start
+        // checks the rest.
         restartPoint.endAt(rounds.isIdle() ? lastPoint() : rounds.persisted());
     }
 }

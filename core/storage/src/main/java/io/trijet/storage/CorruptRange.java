@@ -3,9 +3,9 @@ package io.trijet.storage;
 
 /// A range of damaged records below the durable mark that is still in the log.
 ///
-/// `before` is the end of the last sound record, `after` the beginning of the next one. The missing records
-/// must follow `before` and end with the checksum of `after`, so only exactly those that were lost fit. Until
-/// they are repaired the range is neither served nor skipped, and this member does not count.
+/// `before` is the end of the last intact record, and `after` the beginning of the next intact one. The missing records
+/// must follow `before` and end with the checksum of `after`, so only the exact records that were lost can fit. Until
+/// they are repaired the range is neither served nor skipped, and this member does not count toward the quorum.
 public record CorruptRange(LogPoint before, LogPoint after, String file, String why) {
     /// Larger ranges are not repaired in place: the next start cuts the log there, and everything from there
     /// on is fetched again.

@@ -11,11 +11,10 @@ import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.zip.CRC32C;
 
-/// Finds corrupt ranges, each with both its ends, in bytes that are passed in pieces of any size.
+/// Finds corrupt ranges, including both their ends, in bytes that are passed in chunks of any size.
 ///
-/// Pure: the caller reads the bytes at `next` and passes them to `take`. After a bad record it searches for
-/// the next bytes that are a whole record with the right position: first where the bad record claims to end,
-/// then at every 8-byte boundary.
+/// Pure: the caller reads the bytes at `next` and passes them to `take`. After a bad record it searches for the next
+/// valid record with the correct position: first where the bad record claims to end, then at every 8-byte boundary.
 final class CorruptRangeFinder {
     private static final long NOWHERE = -1;
 
@@ -152,9 +151,9 @@ final class CorruptRangeFinder {
     private Optional<String> wrongRecord() {
         int computed = (int) crc.getValue();
         if (computed != stored)
-            return Optional.of("checksum " + hex(stored) + " in the header, " + hex(computed) + " over its bytes");
+            return Optional.of("checksum mismatch: " + hex(stored) + " in the header, " + hex(computed) + " computed");
         if (recordEnd == until.position() && stored != until.chain())
-            return Optional.of("it is not the record that the durable mark names, " + until);
+            return Optional.of("it does not match the record in the durable mark, " + until);
         if (isLost) return Optional.empty();
         if (previous != point.chain())
             return Optional.of("it follows a record with checksum " + hex(previous) + ", not " + hex(point.chain()));

@@ -11,11 +11,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The known corrupt ranges, and their repair: records from another member are written in place, forced, and
-/// read again before the range counts as sound.
+/// The known corrupt ranges, and their repair: records from another member are written in place, fsynced, and read back
+/// before the range counts as intact.
 ///
-/// After a restart, unrepaired ranges are searched again and an interrupted repair is finished. Owned by the
-/// log's lane.
+/// After a restart, unrepaired ranges are scanned again and an interrupted repair is finished. Owned by the log's lane.
 final class CorruptRanges {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptRanges.class);
 
@@ -101,7 +100,7 @@ final class CorruptRanges {
         return touched;
     }
 
-    /// Waits for the forces of the files that a repair has written.
+    /// Waits for the fsyncs of the files that a repair has written.
     private final class RepairForces implements Forced {
         private final CorruptRange corruptRange;
         private final List<OpenSegment> held = new ArrayList<>();
@@ -137,7 +136,7 @@ final class CorruptRanges {
         public void failed(IOException why) {
             releaseFiles();
             isRepairing = false;
-            // The force of a file that retention has deleted meanwhile may fail.
+            // The fsync of a file that retention has deleted meanwhile may fail.
             if (known.contains(corruptRange)) failed.accept(why);
         }
     }

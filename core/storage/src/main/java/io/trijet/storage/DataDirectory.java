@@ -35,16 +35,14 @@ public final class DataDirectory {
 
         private static void check(String text, String forbidden) {
             if (text.chars().anyMatch(c -> c < ' ' || forbidden.indexOf(c) >= 0))
-                throw new IllegalArgumentException("'" + text + "' has a character that is not allowed");
+                throw new IllegalArgumentException("'" + text + "' contains a character that is not allowed");
         }
     }
 
     /// What to do about a directory that its node cannot use. True in every mode, and whatever the others are like:
     /// nothing is lost by it.
     public static final String REPLACEMENT =
-            "Delete nothing. While the other nodes run and have a leader, move this data directory aside, run"
-                    + " 'trijet format' and start the node: it copies what they have. Without them keep it, and see"
-                    + " recovery.md in the documentation";
+            "Delete nothing. If the other nodes are running and have a leader, move this data" + " directory aside, run 'trijet format' and start the node: it replicates their data." + " Otherwise keep the directory, and see recovery.md in the documentation";
 
     private DataDirectory() {}
 
@@ -58,10 +56,9 @@ public final class DataDirectory {
         // Checked first, because another format may have another checksum.
         String format = values.getOrDefault("format", "");
         if (format.matches("[0-9]+") && !format.equals(String.valueOf(FORMAT)))
-            throw new IOException("the data directory has format " + format + ", this version reads format " + FORMAT
-                    + ": start the version that wrote it");
+            throw new IOException("the data directory has format " + format + ", but this version reads format " + FORMAT + ": start the version that wrote it");
         boolean sound = last >= 0 && values.getOrDefault("checksum", "").equals(checksum(text.substring(0, last)));
-        if (!sound) throw new IOException("the data directory's file VERSION is damaged. " + REPLACEMENT);
+        if (!sound) throw new IOException("the file VERSION in the data directory is damaged. " + REPLACEMENT);
         try {
             return Optional.of(new Identity(
                     value(values, "cluster-id"),
@@ -72,19 +69,19 @@ public final class DataDirectory {
                     shards(values)));
         } catch (IllegalArgumentException e) {
             throw new IOException(
-                    "the data directory's file VERSION is not as it was written (" + e.getMessage() + "). "
+                    "the file VERSION in the data directory is invalid (" + e.getMessage() + "). "
                             + REPLACEMENT,
                     e);
         }
     }
 
-    /// Refuses a directory that has an identity.
+    /// Rejects a directory that has an identity.
     public static void checkUnformatted(Disk root) throws IOException {
         var found = identity(root);
         if (found.isPresent()) throw new IOException("the data directory is already formatted, for " + found.get());
     }
 
-    /// Formats an empty directory, durable on return. Refuses a directory that has an identity.
+    /// Formats an empty directory, durable on return. Rejects a directory that has an identity.
     public static void format(Disk root, Identity identity) throws IOException {
         checkUnformatted(root);
         write(root, identity);
@@ -135,8 +132,7 @@ public final class DataDirectory {
     public static Identity take(Disk root, Identity expected, Collection<String> added, String holder)
             throws IOException {
         if (!root.lock(LOCK, holder)) {
-            throw new IOException("the data directory is used by another process (" + holderOf(root)
-                    + "): stop that one first, or give this node a directory of its own");
+            throw new IOException("the data directory is in use by another process (" + holderOf(root) + "): stop that process first, or give this node its own directory");
         }
         var found = identity(root)
                 .orElseThrow(
@@ -152,7 +148,7 @@ public final class DataDirectory {
                     "groups",
                     String.join(",", found.shards()),
                     String.join(",", expected.shards()),
-                    " ('trijet broker add' gives a running cluster another one)");
+                    " ('trijet broker add' adds one to a running cluster)");
         return found;
     }
 
@@ -165,7 +161,7 @@ public final class DataDirectory {
     }
 
     private static String holderOf(Disk root) throws IOException {
-        if (!root.exists(LOCK)) return "its name is not known";
+        if (!root.exists(LOCK)) return "its name is unknown";
         return new String(root.read(LOCK).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8).strip();
     }
 
@@ -175,9 +171,7 @@ public final class DataDirectory {
 
     private static void compare(String what, String found, String expected, String hint) throws IOException {
         if (found.equals(expected)) return;
-        throw new IOException("the data directory was formatted for " + what + " " + found
-                + ", this node is configured for " + expected + hint
-                + ": use another directory, the former configuration, or --fresh to begin anew without this data");
+        throw new IOException("the data directory was formatted for " + what + " " + found + ", but this node is configured for " + expected + hint + ": use another directory, the previous configuration, or --fresh to start over without" + " this data");
     }
 
     /// The directory of one shard's log, indexes and checkpoints.
@@ -202,7 +196,7 @@ public final class DataDirectory {
 
     private static String value(Map<String, String> values, String key) throws IOException {
         var value = values.get(key);
-        if (value == null) throw new IOException("the data directory's file VERSION has no " + key);
+        if (value == null) throw new IOException("the file VERSION in the data directory lacks the key " + key);
         return value;
     }
 

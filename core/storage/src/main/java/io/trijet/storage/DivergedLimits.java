@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage;
 
-/// Limits for the cut tails that are kept in `diverged/`.
+/// Limits for the truncated tails that are kept in `diverged/`.
 ///
-/// - `bytes`: total size; `count`: number of files. Above either limit the oldest files are deleted, and each
-///   is logged before.
-/// The newest tail is always kept, however large, because it is the one that an operator may need.
+/// - `bytes`: total size; `count`: number of files. Above either limit the oldest files are deleted, and each deletion
+///   is logged first. The newest tail is always kept, however large, because it is the one that an operator may need.
 public record DivergedLimits(long bytes, int count) {
     public DivergedLimits {
         if (bytes < 0) throw new IllegalArgumentException("diverged-bytes must be 0 or more, was " + bytes);

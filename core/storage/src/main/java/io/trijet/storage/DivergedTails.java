@@ -14,9 +14,9 @@ import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Files in `diverged/` with log tails that had to be cut, so that no log data is lost without a trace.
+/// Files in `diverged/` with log tails that had to be truncated, so that no log data is lost without a trace.
 ///
-/// One file per cut, named by the position of the cut and a number. The node itself never reads them.
+/// One file per truncation, named by the truncation position and a number. The node itself never reads them.
 ///
 /// ```
 ///  0      4     8          16       24          32        40      44            48
@@ -54,7 +54,7 @@ final class DivergedTails {
             file.force();
         }
         disk.forceNames();
-        LOG.warn("kept a cut tail aside file={}/{} from={} bytes={}", DIRECTORY, name, point, length);
+        LOG.warn("saved a truncated tail file={}/{} from={} bytes={}", DIRECTORY, name, point, length);
         dropOldest(context, limits, name);
     }
 
@@ -72,8 +72,7 @@ final class DivergedTails {
             if (bytes <= limits.bytes() && count <= limits.count()) break;
             long size = size(disk, kept.file());
             LOG.warn(
-                    "deleting a cut tail file={}/{} from={} bytes={} why=\"over diverged-bytes={} or"
-                            + " diverged-count={}\"",
+                    "deleting a truncated tail file={}/{} from={} bytes={} why=\"over diverged-bytes={} or" + " diverged-count={}\"",
                     DIRECTORY,
                     kept.file(),
                     kept.from(),
@@ -140,7 +139,7 @@ final class DivergedTails {
     static MemorySegment content(Disk shard, LogInspection.Kept kept) throws IOException {
         var bytes = shard.directory(DIRECTORY).read(kept.file());
         if (!kept.isWhole() || bytes.byteSize() < HEADER_BYTES + kept.bytes())
-            throw new IOException("file " + DIRECTORY + "/" + kept.file() + " is not whole");
+            throw new IOException("file " + DIRECTORY + "/" + kept.file() + " is incomplete");
         var content = bytes.asSlice(HEADER_BYTES, kept.bytes());
         var crc = new CRC32C();
         crc.update(content.asByteBuffer());

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// it is a torn tail. The mark also carries terms that the history could not store on a full disk: it is
 /// rewritten in place, which needs no free space.
 ///
-/// Two slots, each in its own sector; the valid one with the higher sequence counts. One slot is rewritten
-/// after every shard force. Once it has been forced itself, at least every `markInterval`, the other one is
-/// rewritten instead, so one slot is always whole. A slot is not changed while it is being forced.
+/// Two slots, each in its own sector; the valid one with the higher sequence number wins. One slot is rewritten after
+/// every fsync of the log. Once that slot has itself been fsynced, at least every `markInterval`, the other one is
+/// rewritten instead, so one slot is always intact. A slot is not modified while it is being fsynced.
 ///
 /// ```
 ///  0      4     8          16         24     32      36      40     48
@@ -66,9 +66,9 @@ final class DurableMark implements AutoCloseable {
     private LogPoint point;
     private long sequence;
     private int slot;
-    /// A newer mark that waits until the previous one has been forced; null if there is none.
+    /// A newer mark that waits until the previous one has been fsynced; null if there is none.
     private @Nullable LogPoint waiting;
-    /// Fires when the written slot must be forced; null if nothing waits.
+    /// Fires when the written slot must be fsynced; null if nothing is pending.
     private @Nullable Timer timer;
     private boolean forcing;
     private boolean closed;
@@ -95,17 +95,16 @@ final class DurableMark implements AutoCloseable {
     /// Opens the mark and copies the terms in it to the history.
     static DurableMark open(StorageContext context, LogHistory history, long intervalNanos) throws IOException {
         if (!context.disk().exists(NAME))
-            throw new IOException("no file " + NAME + ": this directory was never formatted");
+            throw new IOException("file " + NAME + " does not exist: this directory was never formatted");
         var file = context.disk().open(NAME);
         var slots = slots(file);
         var best = best(slots);
         if (best < 0) {
             file.close();
-            throw new IOException("both slots of " + NAME
-                    + " are damaged: nothing tells how far the log was on the disk. " + DataDirectory.REPLACEMENT);
+            throw new IOException("both slots of " + NAME + " are damaged: the durable end of the log is unknown. " + DataDirectory.REPLACEMENT);
         }
-        // An earlier process may have ended before it forced its last write, or because that force failed.
-        // What this process decides must still be true after a power cut.
+        // An earlier process may have exited before it fsynced its last write, or because that fsync failed.
+        // This process's decisions must still hold after a power failure.
         writeAgain(file, best);
         if (slots.get(1 - best).isEmpty()) clear(file, 1 - best);
         for (var one : slots) if (one.isEmpty()) context.meter().add(StorageMetric.MARK_SLOTS_IGNORED, 1);
@@ -114,8 +113,8 @@ final class DurableMark implements AutoCloseable {
         return new DurableMark(context, file, history, intervalNanos, found, best);
     }
 
-    /// Writes the slot again. After a failed force the page cache takes the bytes for durable; only a new
-    /// write makes the next force write them.
+    /// Rewrites the slot. After a failed fsync the page cache treats the pages as clean; only a new write makes the
+    /// next fsync flush them.
     private static void writeAgain(DiskFile file, int index) throws IOException {
         var bytes = MemorySegment.ofArray(new byte[SLOT_DISTANCE]);
         file.read((long) index * SLOT_DISTANCE, bytes);
@@ -217,7 +216,7 @@ final class DurableMark implements AutoCloseable {
         return (int) crc.getValue();
     }
 
-    /// Registers a callback for a failed force of the mark, on the lane.
+    /// Registers a callback for a failed fsync of the mark, on the lane.
     void onFailure(Consumer<IOException> whenFailed) {
         failed = whenFailed;
     }
@@ -245,13 +244,13 @@ final class DurableMark implements AutoCloseable {
         if (timer == null) timer = context.lane().at(context.clock().nanos() + intervalNanos, this::force);
     }
 
-    /// The log ends at `end` now: the mark stands no higher on return, nor will it once a force ends.
+    /// The log now ends at `end`: on return the mark is no higher, and no pending fsync will raise it above that.
     void cutTo(LogPoint end) throws IOException {
         var next = waiting == null ? point : waiting;
         if (next.position() > end.position()) setDurably(end);
     }
 
-    /// Sets the mark to a lower or higher position and forces it before returning.
+    /// Sets the mark to a lower or higher position and fsyncs it before returning.
     void setDurably(LogPoint next) throws IOException {
         waiting = null;
         if (timer != null) timer.cancel();

@@ -15,8 +15,8 @@ import java.util.Optional;
 ///
 /// If a method throws `IOException` the log must not be written any more and the node stops.
 ///
-/// An interface, so that what a log promises can be read apart from how it is kept, and only its owner opens it and
-/// sees its segments (`CommitLog`).
+/// An interface, so that the contract of a log can be read separately from its implementation, and only its owner opens
+/// it and sees its segments (`CommitLog`).
 public interface Log extends AutoCloseable {
     /// Position of the first byte that retention has kept (RocketMQ: `minPhyOffset`).
     long startPosition();
@@ -70,7 +70,7 @@ public interface Log extends AutoCloseable {
     /// Starts the background check for damage.
     void startScrubbing();
 
-    /// Appends one record and returns the new `end`. `payload` writes its bytes in place and is told their
+    /// Appends one record and returns the new `end`. `payload` writes its bytes in place and is passed their
     /// position. A record that does not fit into the segment goes, after padding, to the next one. Nothing is
     /// written to the file before `write`.
     long append(RecordKind kind, long term, int payloadBytes, Payload payload) throws IOException;
@@ -83,9 +83,9 @@ public interface Log extends AutoCloseable {
     /// segments do not count.
     boolean hasSpare(long bytes) throws IOException;
 
-    /// Appends whole records that another member wrote, starting at `end`. Checks all headers, checksums,
-    /// positions and the record chain first. On a mismatch nothing is appended, and the
-    /// `CorruptRecordException` tells the position.
+    /// Appends whole records that another member wrote, starting at `end`. Checks all headers, checksums, positions
+    /// and the record chain first. On a mismatch nothing is appended, and the `CorruptRecordException` reports the
+    /// position.
     long appendCopy(MemorySegment records) throws IOException;
 
     /// How many records with voters (`RecordKind.CONFIGURATION`) `appendCopy` has appended since the log was
@@ -95,7 +95,7 @@ public interface Log extends AutoCloseable {
     /// Writes the appended records to the file, if possible in one large write.
     void write() throws IOException;
 
-    /// Writes and then forces everything appended so far. The log's listener gets `persisted`. A force that
+    /// Writes and then fsyncs everything appended so far. The log's listener receives `persisted`. An fsync that
     /// began before a later `truncateTo` is ignored, because its bytes are gone. Calls may overlap.
     void persist() throws IOException;
 
@@ -138,7 +138,7 @@ public interface Log extends AutoCloseable {
     /// segment and up to the first unreadable one. Use them only to find out which record to `read`.
     LogView peek(long position, int maxBytes);
 
-    /// Sets the listener for forces and disk failures, called on the owning lane.
+    /// Sets the listener for completed fsyncs and disk failures, called on the owning lane.
     void onPersisted(Listener listener);
 
     @Override
@@ -149,7 +149,7 @@ public interface Log extends AutoCloseable {
         void writeTo(MemorySegment target, long position);
     }
 
-    /// Callbacks for forces and disk failures.
+    /// Callbacks for completed fsyncs and disk failures.
     interface Listener {
         void persisted(long persistedEnd);
 

@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Known damage of an open log: corrupt ranges, which are searched and repaired in place,
-/// and a tail that a start has cut off, which is fetched again like new records.
+/// The known damage of an open log: corrupt ranges, which are located and repaired in place, and a tail that was
+/// truncated at startup, which is refetched like new records.
 ///
-/// Owned by the log's lane. `failed` hears that a note about damage could not be stored.
+/// Owned by the log's lane. `failed` is notified if a damage note cannot be stored.
 final class LogDamage {
     private static final Logger LOG = LoggerFactory.getLogger(LogDamage.class);
 
@@ -64,7 +64,7 @@ final class LogDamage {
         if (lost.isEmpty()) return;
         notes.repaired();
         LOG.error(
-                "damaged range given up for good from={} until={}",
+                "damaged range permanently discarded from={} until={}",
                 lost.get().from(),
                 lost.get().until());
         lost = Optional.empty();
@@ -76,7 +76,7 @@ final class LogDamage {
         notes.repaired();
         context.meter().add(StorageMetric.DAMAGE_REPAIRED, 1);
         LOG.info(
-                "damaged range fetched again from={} until={}",
+                "damaged range refetched from={} until={}",
                 lost.get().from(),
                 lost.get().until());
         lost = Optional.empty();

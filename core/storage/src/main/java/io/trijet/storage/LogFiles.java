@@ -12,7 +12,7 @@ record LogFiles(Segments segments, LogHistory history, PersistRounds rounds, Map
         return history.base();
     }
 
-    /// True if a force has been under way for longer than `nanos`.
+    /// True if an fsync has been in progress for longer than `nanos`.
     boolean isSlow(long nowNanos, long nanos) {
         return rounds.isSlow(nowNanos, nanos);
     }
@@ -25,8 +25,8 @@ record LogFiles(Segments segments, LogHistory history, PersistRounds rounds, Map
         return new CorruptRangeFinder(from, until, segments.segmentBytes(), history::termBefore);
     }
 
-    /// A point before `position` from which damage can be detected: the start of a segment whose first record
-    /// is whole, because that record's header tells which one it follows.
+    /// A point before `position` from which damage can be detected: the start of a segment whose first record is
+    /// intact, because that record's header identifies its predecessor.
     LogPoint soundBefore(long position) {
         for (long at = segments.startOf(position); at > base().position(); at -= segments.segmentBytes()) {
             try {

@@ -10,10 +10,10 @@ import java.util.Optional;
 
 /// Metadata of the log: where it begins, where each term begins, and when each segment was sealed.
 ///
-/// Owned by the log's lane. Invariant: the stored metadata, with the `RecentTerms` in the durable mark, is
-/// exact below the mark; above it recovery finds the terms in the records. So it is saved before the mark
-/// moves, and never during an append. While the disk is full the mark carries what is not stored. Seal times
-/// may be lost; the segment then counts as sealed at the next start.
+/// Owned by the log's lane. Invariant: the stored metadata, with the `RecentTerms` in the durable mark, is exact below
+/// the mark; above it recovery finds the terms in the records. It is therefore saved before the mark moves, and never
+/// during an append. While the disk is full the mark carries what could not be stored. Seal times may be lost; the
+/// segment then counts as sealed at the next start.
 final class LogHistory {
     static final String NAME = "history";
 
@@ -59,11 +59,11 @@ final class LogHistory {
 
     private static ByteBuffer read(StoredValue stored) throws IOException {
         var bytes = stored.read()
-                .orElseThrow(() -> new IOException("no file " + NAME + ": this directory was never formatted"));
+                .orElseThrow(() -> new IOException("file " + NAME + " does not exist: this directory was never formatted"));
         var in = ByteBuffer.wrap(bytes);
         int format = in.getInt();
         if (format != FORMAT)
-            throw new IOException("file " + NAME + " has format " + format + ", this version reads " + FORMAT);
+            throw new IOException("file " + NAME + " has format " + format + ", but this version reads format " + FORMAT);
         return in;
     }
 

@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 public record LogIdentity(String clusterId, String shard) {
     public LogIdentity {
         if (clusterId.isEmpty()) throw new IllegalArgumentException("cluster id is empty");
-        if (shard.isEmpty()) throw new IllegalArgumentException("group name is empty");
+        if (shard.isEmpty()) throw new IllegalArgumentException("the broker name is empty");
     }
 
     /// First value of the record chain: the first record of the log follows it.

@@ -4,8 +4,8 @@ package io.trijet.storage;
 import io.trijet.environment.Disk;
 import java.io.IOException;
 
-/// Restarts a log empty at a given point. The plan is stored before the first change, so that after a crash
-/// the next process finishes the reset.
+/// Resets a log to be empty at a given point. The intent is stored before the first change, so that after a crash the
+/// next process finishes the reset.
 final class LogReset {
     private final Disk disk;
     private final LogHistory history;

@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.function.Consumer;
 
-/// The end of an open log: collects appended records in memory and writes them to the segments.
+/// The end of an open log: buffers appended records in memory and writes them to the segments.
 ///
-/// Owned by the log's lane. `failed` hears of a failed write, after which nothing may be appended.
+/// Owned by the log's lane. `failed` is notified of a failed write, after which nothing may be appended.
 final class LogTail implements AutoCloseable {
     /// Free space that the log leaves to others on this disk, so that their writes do not fail.
     private static final long LEFT_FOR_OTHERS_BYTES = 1 << 20;
@@ -34,7 +34,7 @@ final class LogTail implements AutoCloseable {
         this.files = files;
         this.failed = failed;
         batch = new TailBuffer(config.batchBytes(), files.reads().writtenEnd());
-        // Copy-on-write disks need free space for every change, so filling ahead would gain nothing.
+        // Copy-on-write file systems need free space for every write, so preallocation would gain nothing.
         int fillAhead = context.disk().writesInPlace() ? config.fillAheadBytes() : 0;
         preallocator = new SegmentPreallocator(context, files.segments(), fillAhead, failed);
     }
@@ -76,7 +76,7 @@ final class LogTail implements AutoCloseable {
         long size = RecordLayout.sizeOf(payloadBytes);
         if (payloadBytes < 0 || size > config.maxRecordBytes())
             throw new IllegalArgumentException(
-                    "a record of " + size + " bytes is over the longest that is stored, " + config.maxRecordBytes());
+                    "a record of " + size + " bytes exceeds the maximum record size of " + config.maxRecordBytes());
         if (term < lastTerm) throw new IllegalArgumentException("term " + term + " after term " + lastTerm);
         long room = roomInSegment();
         boolean fits = size == room || size <= room - RecordLayout.HEADER_BYTES;
@@ -164,7 +164,7 @@ final class LogTail implements AutoCloseable {
         return segments.create(segments.startOf(position));
     }
 
-    /// Writes everything, and has it forced.
+    /// Writes everything, and starts an fsync.
     void persist() throws IOException {
         write();
         preallocator.forced(files.rounds().ask(lastPoint()));

@@ -13,8 +13,8 @@ import java.util.zip.CRC32C;
 /// A small checksummed value that is rewritten in place, so that storing it needs no free space. A member can
 /// therefore vote on a full disk.
 ///
-/// Two copies in different pages; one is forced before the other is changed. After a crash the value is the
-/// old or the new one. If one copy is damaged, the other has the same value.
+/// Two copies in different pages; one is fsynced before the other is modified. After a crash the value is the old or
+/// the new one. If one copy is damaged, the other has the same value.
 ///
 /// ```
 ///  0      4     8          16       20
@@ -32,7 +32,7 @@ public final class MirroredValue {
     private static final int DISTANCE = 4096;
     private static final int FILE_BYTES = COPIES * DISTANCE;
 
-    /// The longest value, since a copy fits into one page.
+    /// The maximum size of a value, so that a copy fits into one page.
     public static final int MAX_BYTES = DISTANCE - HEADER_BYTES;
 
     private final Disk disk;
@@ -48,11 +48,11 @@ public final class MirroredValue {
         this.name = name;
     }
 
-    /// Reads the value and stores it again, which also repairs a damaged copy. An earlier process may have
-    /// ended before it forced the value, and what this process decides by it must still be true after a power
-    /// cut.
+    /// Reads the value and stores it again, which also repairs a damaged copy. An earlier process may have exited
+    /// before it fsynced the value, and decisions that this process bases on it must still hold after a power
+    /// failure.
     ///
-    /// Takes over a file written by `StoredValue`. Throws `IOException` if both copies are damaged.
+    /// Migrates a file written by `StoredValue`. Throws `IOException` if both copies are damaged.
     public static MirroredValue open(Disk disk, String name) throws IOException {
         var opened = new MirroredValue(disk, name);
         if (disk.exists(name)) opened.load();
@@ -79,7 +79,7 @@ public final class MirroredValue {
                     copy.asSlice(HEADER_BYTES, copy.get(INT, LENGTH)).toArray(ValueLayout.JAVA_BYTE));
             first = 1 - number;
         }
-        if (value.isEmpty()) throw new IOException("file " + name + " is damaged: neither of its two copies is whole");
+        if (value.isEmpty()) throw new IOException("file " + name + " is damaged: neither of its two copies is intact");
     }
 
     private static boolean isWhole(MemorySegment copy) {
@@ -98,7 +98,7 @@ public final class MirroredValue {
     /// Replaces the value, durable on return. Only the first write needs free space.
     public void write(byte[] changed) throws IOException {
         if (changed.length > MAX_BYTES)
-            throw new IllegalArgumentException(changed.length + " bytes for " + name + ", allowed are " + MAX_BYTES);
+            throw new IllegalArgumentException(changed.length + " bytes for " + name + " exceed the maximum of " + MAX_BYTES);
         sequence++;
         var copy = encoded(changed);
         if (isInPlace) rewrite(copy);

@@ -6,7 +6,7 @@ import io.trijet.storage.record.CorruptRecordException;
 import io.trijet.storage.record.RecordLayout;
 import java.lang.foreign.MemorySegment;
 
-/// Reads below the log's start: the same views, of records that are kept. Owned by the log's lane.
+/// Reads below the log's start: the same views, over kept records. Owned by the log's lane.
 final class OlderReads {
     private static final LogView NOTHING = new Copied(MemorySegment.ofArray(new byte[0]));
 

@@ -4,7 +4,7 @@ package io.trijet.storage;
 import io.trijet.storage.record.CorruptRecordException;
 import java.lang.foreign.MemorySegment;
 
-/// Records below the log's start that are kept all the same, because their topics are kept longer than the log.
+/// Records below the log's start that are still kept, because their topics have a longer retention than the log.
 ///
 /// Owned by the log's lane.
 public interface OlderRecords {

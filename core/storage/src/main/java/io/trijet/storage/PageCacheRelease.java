@@ -3,8 +3,8 @@ package io.trijet.storage;
 
 import java.io.IOException;
 
-/// Releases the page cache behind the log's end, in steps. Otherwise the kernel would keep the whole growing
-/// log in memory until that is short, and use a page that is new to the machine for each one written.
+/// Releases the page cache behind the log's end, in steps. Otherwise the kernel would keep the whole growing log in
+/// memory until memory runs short, and use a previously untouched page for each page written.
 ///
 /// Pages that are read again later are cached again, and left to the kernel. Owned by the log's lane.
 final class PageCacheRelease {

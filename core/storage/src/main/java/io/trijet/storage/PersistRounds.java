@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Optional;
 
-/// Group commit on the disk: runs several forces of the log's files at a time and tracks up to which point the
-/// log is durable.
+/// Group commit on disk: runs several fsyncs of the log's files concurrently and tracks up to which point the log is
+/// durable.
 ///
-/// A round is done when every segment below its point has been forced up to there, in whatever order the
-/// forces of different files end. So the first acknowledgement in a new segment waits for the force of the old
-/// one. A force that began before the log was cut confirms nothing.
+/// A round is complete when every segment below its point has been fsynced up to there, in whatever order the fsyncs of
+/// different files complete. The first acknowledgement in a new segment therefore waits for the fsync of the previous
+/// segment. An fsync that began before the log was truncated confirms nothing.
 ///
 /// Owned by the log's lane.
 final class PersistRounds {
@@ -48,18 +48,18 @@ final class PersistRounds {
         return persisted;
     }
 
-    /// The log failed: forces under way confirm nothing. Even if a later force succeeds, the failed one may
-    /// have lost bytes.
+    /// The log failed: fsyncs in progress confirm nothing. Even if a later fsync succeeds, the failed one may have
+    /// lost bytes.
     void stop() {
         stopped = true;
     }
 
-    /// True while no force is under way that could still fail.
+    /// True while no fsync is in progress that could still fail.
     boolean isIdle() {
         return waiting.isEmpty();
     }
 
-    /// True if forces have been under way for longer than `nanos` and none of them has ended.
+    /// True if fsyncs have been in progress for longer than `nanos` and none of them has completed.
     boolean isSlow(long nowNanos, long nanos) {
         return !waiting.isEmpty() && nowNanos - waitingSinceNanos > nanos;
     }
@@ -69,8 +69,8 @@ final class PersistRounds {
         return generation;
     }
 
-    /// Requests that the log becomes durable up to `end`, the end of the written bytes. Returns how many bytes
-    /// that force covers: 0 if one is under way already or follows later.
+    /// Requests that the log become durable up to `end`, the end of the written bytes. Returns how many bytes that
+    /// fsync covers: 0 if one is already in progress or follows later.
     long ask(LogPoint end) {
         long asked =
                 waiting.isEmpty() ? persisted.position() : waiting.getLast().position();
@@ -113,7 +113,7 @@ final class PersistRounds {
 
             @Override
             public void failed(IOException why) {
-                // Its file may have been closed during the force.
+                // Its file may have been closed during the fsync.
                 if (!segment.isRetired()) outcome.failed(why);
             }
         });

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// An immutable sorted map. Changing it gives another map that shares all but a few nodes with the old one.
+/// An immutable sorted map. An update returns a new map that shares all but a few nodes with the old one.
 ///
-/// A balanced binary tree whose path to the changed key is copied (as in OCaml's `Map`): a change, a look-up
-/// and a range take logarithmic time; `size` and keeping an old map are free. Thread-safe. Keys and values are
-/// never null. It is no `NavigableMap` because nobody needs those dozen more methods.
+/// A balanced binary tree with path copying (as in OCaml's `Map`): updates, lookups and ranges take logarithmic time;
+/// `size` and retaining an old map are free. Thread-safe. Keys and values are never null. It does not implement
+/// `NavigableMap` because no caller needs the dozen additional methods.
 @SuppressWarnings("JdkObsolete")
 public final class PersistentMap<K extends Comparable<? super K>, V> extends AbstractMap<K, V>
         implements SortedMap<K, V> {

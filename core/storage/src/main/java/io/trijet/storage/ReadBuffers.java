@@ -5,7 +5,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// A pool of buffers for reading the log's files: as many as there are readers at the same time. Any thread.
+/// A pool of buffers for reading the log's files: one per concurrent reader. Thread-safe.
 final class ReadBuffers {
     private static final int STEP_BYTES = 1 << 16;
     /// Enough for the largest message allowed by default. Larger buffers are not kept.

@@ -68,14 +68,14 @@ final class RecordScan implements AutoCloseable {
         long size = RecordLayout.aligned(length);
         var fault = wrongHeader(header, position, size);
         if (fault.isPresent()) return fault;
-        if (size > available) return Optional.of("the file ends within it");
+        if (size > available) return Optional.of("the file ends inside the record");
         int stored = RecordLayout.crc(header, 0);
         int previous = RecordLayout.previous(header, 0);
         long term = RecordLayout.term(header, 0);
         int code = RecordLayout.kind(header, 0);
         int computed = checksum(position, size);
         if (stored != computed)
-            return Optional.of("checksum " + hex(stored) + " in the header, " + hex(computed) + " over its bytes");
+            return Optional.of("checksum mismatch: " + hex(stored) + " in the header, " + hex(computed) + " computed");
         if (previous != point.chain())
             return Optional.of("it follows a record with checksum " + hex(previous) + ", not " + hex(point.chain()));
         if (term < point.term()) return Optional.of("term " + term + " after term " + point.term());

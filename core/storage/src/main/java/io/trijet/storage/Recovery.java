@@ -13,11 +13,10 @@ import org.slf4j.LoggerFactory;
 
 /// Recovers the log after a crash. Runs once, before the log is open, and blocks.
 ///
-/// The durable mark decides. Everything below it was once on the disk, so a bad record there is damage. Above
-/// it, whole records are kept up to the first bad one, even if good ones follow it, since unforced sectors
-/// survive a power cut independently. Records kept above the mark, and unfinished repairs below it, are
-/// written and forced again before the log is used: after a failed force the page cache shows bytes that are
-/// not on the disk.
+/// The durable mark decides. Everything below it was once on disk, so a bad record there is damage. Above it, complete
+/// records are kept up to the first bad one, even if good ones follow it, since sectors that were not fsynced survive a
+/// power failure independently. Records kept above the mark, and unfinished repairs below it, are rewritten and fsynced
+/// before the log is used: after a failed fsync the page cache shows bytes that are not on disk.
 final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
     private static final int CHUNK_BYTES = 1 << 18;
@@ -79,7 +78,7 @@ final class Recovery {
         try {
             history.save();
         } catch (IOException e) {
-            LOG.error("the log's history cannot be stored mark={} why={}", mark.point(), e.toString());
+            LOG.error("cannot store the log's history mark={} why={}", mark.point(), e.toString());
         }
         if (!end.equals(mark.point()) && mark.canMove()) mark.setDurably(end);
     }
@@ -91,8 +90,7 @@ final class Recovery {
     static void checkNames(Disk disk, long segmentBytes) throws IOException {
         for (long start : SegmentFiles.starts(disk))
             if (start % segmentBytes != 0)
-                throw new IOException("file log/" + Segment.name(start) + " does not begin a segment of " + segmentBytes
-                        + " bytes: was this directory formatted with another segment size?");
+                throw new IOException("file log/" + Segment.name(start) + " is not aligned to the segment size of " + segmentBytes + " bytes: was this directory formatted with a different segment size?");
     }
 
     /// Retention stores the new start before it deletes files, so a crash may leave some of them.
@@ -122,7 +120,7 @@ final class Recovery {
             if (files.available(from) < header.byteSize()) return scanForDamage(history.base());
             files.readWhatIsThere(from, header);
             var found = scanForDamage(new LogPoint(history.termBefore(from), from, RecordLayout.previous(header, 0)));
-            // Only the record chain from the start on tells exactly where the sound part ends.
+            // Only the record chain from the log's start shows exactly where the intact part ends.
             return found.isPresent() ? scanForDamage(history.base()).or(() -> found) : found;
         }
     }
@@ -137,7 +135,7 @@ final class Recovery {
                 if (scan.point().position() > until.position())
                     return Optional.of(new Found(before, "it crosses the durable mark " + until));
                 if (scan.point().position() == until.position() && scan.point().chain() != until.chain())
-                    return Optional.of(new Found(before, "it is not the record that the durable mark names, " + until));
+                    return Optional.of(new Found(before, "it does not match the record in the durable mark, " + until));
             }
             return Optional.empty();
         }
@@ -173,10 +171,9 @@ final class Recovery {
         long bytes = once.position() - good.position();
         if (context.disk().usableBytes() < 2 * bytes)
             throw new IOException(
-                    "no room to keep " + bytes + " damaged bytes aside in diverged/: make room"
-                            + " outside of this directory",
+                    "not enough disk space to save " + bytes + " damaged bytes in diverged/: free some space outside this directory",
                     refusal);
-        LOG.error("log damaged, to be fetched again file={} from={} until={} why={}", file, good, once, found.why());
+        LOG.error("log damaged, will be refetched file={} from={} until={} why={}", file, good, once, found.why());
         long wanted = Math.min(once.position(), notes.unrepairable().orElse(Long.MAX_VALUE));
         notes.damaged(new LostRange(good.position(), Math.max(good.position(), wanted)));
         try (var files = files()) {
@@ -249,7 +246,7 @@ final class Recovery {
         return segments;
     }
 
-    /// A new file's size is durable only after its first force, so a power cut may have left it short.
+    /// A new file's size is durable only after its first fsync, so a power failure may have left it short.
     private void extend(String name) throws IOException {
         try (var file = disk.open(name)) {
             if (file.size() >= config.segmentBytes()) return;
@@ -258,7 +255,7 @@ final class Recovery {
         }
     }
 
-    /// Writes and forces again the range of an unfinished repair, except for ranges that are still corrupt.
+    /// Rewrites and fsyncs the range of an unfinished repair, except for ranges that are still corrupt.
     private void finishRepairing(Segments segments, List<CorruptRange> corruptRanges) throws IOException {
         var begun = notes.repairing();
         if (begun.isEmpty()) return;

@@ -6,9 +6,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/// Small files that make a log's recovery steps survive a crash: a reset that has begun, lost bytes that must
-/// be fetched again, a bad record that a reader found, a repair under way, and damage that cannot be repaired
-/// in place.
+/// Small files that make a log's recovery steps survive a crash: a reset that has begun, lost bytes that must be
+/// refetched, a bad record that a reader found, a repair in progress, and damage that cannot be repaired in place.
 ///
 /// Owned by the log's lane.
 final class RecoveryNotes {
@@ -66,7 +65,7 @@ final class RecoveryNotes {
         return suspect.read().map(bytes -> ByteBuffer.wrap(bytes).getLong());
     }
 
-    /// Readers may find the same damage repeatedly, so only a lower position is written and forced.
+    /// Readers may find the same damage repeatedly, so only a lower position is written and fsynced.
     void suspected(long position) throws IOException {
         if (position >= suspected) return;
         suspected = Math.min(position, suspect().orElse(position));

@@ -25,7 +25,7 @@ final class ReplicatedBytesCheck {
             boolean fits = left == 0 || left >= RecordLayout.HEADER_BYTES;
             if (!fits) throw new CorruptRecordException(position, "it leaves " + left + " bytes of its segment");
             if (reader.kind() == RecordKind.PADDING && left > 0)
-                throw new CorruptRecordException(position, "padding that does not reach its segment's end");
+                throw new CorruptRecordException(position, "the padding does not reach the end of its segment");
             chain = reader.crc();
             term = reader.term();
         }

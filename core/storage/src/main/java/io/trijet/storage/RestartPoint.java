@@ -3,10 +3,10 @@ package io.trijet.storage;
 
 import java.io.IOException;
 
-/// Stores where the next start continues: the log's history, and the durable mark.
+/// Stores where the next start resumes: the log's history, and the durable mark.
 ///
-/// On a full disk the mark carries the terms that the history cannot store. If they are too many it stays where
-/// it is; damage above it is then taken for a torn tail. Owned by the log's lane.
+/// On a full disk the mark carries the terms that the history cannot store. If there are too many, the mark does not
+/// advance; damage above it is then treated as a torn tail. Owned by the log's lane.
 final class RestartPoint {
     /// With less free space than this the history is not stored: a failed write would end the node.
     private static final long ROOM_FOR_HISTORY_BYTES = 1 << 16;

@@ -12,7 +12,7 @@ public final class Retention {
     /// - `keep`: a segment is deleted once its youngest byte is older.
     /// - `maxBytes`: the log is kept below this size, all but the segment being written.
     /// - `earlyPercent`: with the disk this full, the oldest segment may be deleted whatever its age.
-    /// - `refusePercent`: with the disk this full, sends are refused.
+    /// - `refusePercent`: the disk usage at which sends are rejected.
     public record Limits(Duration keep, long maxBytes, int earlyPercent, int refusePercent) {
         public static final Limits DEFAULT = new Limits(Duration.ofDays(3), Long.MAX_VALUE, 85, 95);
 
@@ -25,7 +25,7 @@ public final class Retention {
                         "the disk usage for early deletion must be 1 to 100 %, was " + earlyPercent);
             if (refusePercent < earlyPercent || refusePercent > 100)
                 throw new IllegalArgumentException(
-                        "the disk usage for refusals must be " + earlyPercent + " to 100 %, was " + refusePercent);
+                        "the disk usage at which sends are rejected must be " + earlyPercent + " to 100 %, was " + refusePercent);
         }
     }
 
@@ -34,7 +34,7 @@ public final class Retention {
         ROOMY,
         /// Early deletion is considered.
         TIGHT,
-        /// Refuse sends.
+        /// Reject sends.
         FULL
     }
 

@@ -3,10 +3,11 @@ package io.trijet.storage;
 
 import java.time.Duration;
 
-/// Settings of the scrubber, which reads the log and the kept files again in the background to find bit rot
-/// before a consumer needs the bytes.
+/// Settings of the scrubber, which rereads the log and the kept files in the background to find bit rot before a
+/// consumer needs the data.
 ///
-/// - `bytesPerSecond`: at most, for both together; 0 turns it off. Damage that a reader found is checked all the same.
+/// - `bytesPerSecond`: the maximum rate for both together; 0 disables scrubbing. Damage that a reader found is still
+///   checked.
 /// - `passEvery`: pause after a complete pass.
 public record ScrubConfig(long bytesPerSecond, Duration passEvery) {
     private static final Duration LONGEST_REST = Duration.ofDays(365);

@@ -4,8 +4,8 @@ package io.trijet.storage;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 
-/// Files besides the log's segments that the scrubber checks. They know their own layout and record their own damage;
-/// the scrubber decides when they are read, and how fast.
+/// Files other than the log's segments that the scrubber checks. They know their own layout and record their own
+/// damage; the scrubber decides when they are read, and how fast.
 ///
 /// Owned by the log's lane.
 public interface ScrubbedFiles {

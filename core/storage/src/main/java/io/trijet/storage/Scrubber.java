@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
 /// Reads the durable part of the log in the background to find damage, from the files and not through memory
 /// mappings. It also reads the files that are included (`ScrubbedFiles`).
 ///
-/// Works in small steps with pauses. It pauses while forces are slow, and longer after a slow read. Damage
-/// that a reader found is checked at once, from the nearest sound segment on.
+/// Works in small steps with pauses. It pauses while fsyncs are slow, and longer after a slow read. Damage that a
+/// reader found is checked immediately, starting at the nearest intact segment.
 ///
-/// The log and the included files take turns and share the pace, but neither waits for the other's pass: one over a
-/// log that retention deletes faster than it is read never ends.
+/// The log and the included files take turns and share the rate limit, but neither waits for the other's pass: a pass
+/// over a log that retention deletes faster than it is read never ends.
 ///
 /// Owned by the log's lane.
 final class Scrubber {
     /// Bytes read in one step.
     static final int STEP_BYTES = 1 << 18;
-    /// If a force takes longer, the disk is busy.
+    /// If an fsync takes longer, the disk is busy.
     static final long BUSY_NANOS = Duration.ofMillis(50).toNanos();
     /// Pause while the disk is busy.
     static final long REST_NANOS = Duration.ofSeconds(1).toNanos();

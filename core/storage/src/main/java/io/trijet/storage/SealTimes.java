@@ -8,8 +8,9 @@ import java.util.TreeMap;
 
 /// Time since each segment was sealed. Owned by the log's lane.
 ///
-/// What this process sealed is known by its monotonic clock: right whatever it learns later about the wall clock.
-/// Earlier processes left dates, of which some may be wrong: one that lies ahead of now counts as now.
+/// Segments sealed by this process are timed with its monotonic clock, which stays correct whatever it later learns
+/// about the wall clock. Earlier processes left wall-clock timestamps, which may be wrong: a timestamp in the future
+/// counts as now.
 final class SealTimes {
     private static final long NANOS_PER_MILLI = 1_000_000;
     /// Stored dates are written anew once the wall clock was corrected by more.

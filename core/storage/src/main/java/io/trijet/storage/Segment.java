@@ -86,7 +86,7 @@ final class Segment {
         file().releaseCache(position - start, open().mapped().asSlice(position - start, length));
     }
 
-    /// True if some bytes below `written` have no force requested yet.
+    /// True if no fsync has been requested yet for some bytes below `written`.
     boolean needsForce(long written) {
         return forceAsked < Math.min(written, end());
     }
@@ -109,7 +109,7 @@ final class Segment {
         return forced;
     }
 
-    /// Removes the bytes from `position` on. Earlier forces covered them, so the next force must be requested
+    /// Removes the bytes from `position` on. Earlier fsyncs covered them, so the next fsync must be requested
     /// again.
     void cutTo(long position) {
         forced = Math.min(forced, position);

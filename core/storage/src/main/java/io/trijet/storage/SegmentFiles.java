@@ -8,8 +8,8 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the log's bytes by position directly from the files, even if they are missing, short or unreadable.
-/// Used by recovery, inspection and copies.
+/// Reads the log's bytes by position directly from the files, even if they are missing, short or unreadable. Used for
+/// recovery, inspection and copying.
 ///
 /// Keeps one file open at a time.
 final class SegmentFiles implements AutoCloseable {

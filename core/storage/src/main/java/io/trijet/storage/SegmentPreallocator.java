@@ -9,25 +9,24 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes zeros ahead of the log's end, into the next segment too, because forcing an overwrite costs about
-/// half as much as forcing a file that grows. This also removes old bytes after the log's end.
+/// Writes zeros ahead of the log's end, into the next segment too, because an fsync of an overwrite costs about half as
+/// much as one of a growing file. This also removes stale bytes after the log's end.
 ///
-/// Each write pays for a share, in steps. A step is small enough that the force which includes it is not much
-/// slower, and large enough that few forces include one: the zeros lie apart from the data and are a separate
-/// request to the disk. If forces are large anyway nothing is filled, since that would double the bytes
-/// written for little gain. The data's forces include the zeros; a segment without data is forced once its
-/// share is filled. Only speed depends on this: appends may overtake it, and a disk that is too full is tried
-/// again later.
+/// Each write preallocates a proportional share, in steps. A step is small enough that the fsync which includes it is
+/// not much slower, and large enough that few fsyncs include one: the zeros are not adjacent to the data and need a
+/// separate disk request. If fsyncs are large anyway, nothing is preallocated, since that would double the bytes
+/// written for little gain. The fsyncs of the data include the zeros; a segment without data is fsynced once its share
+/// is filled. Only speed depends on this: appends may overtake it, and if the disk is too full it is retried later.
 ///
 /// Owned by the log's lane.
 final class SegmentPreallocator {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentPreallocator.class);
     private static final int MAX_CHUNK_BYTES = 1 << 20;
     private static final int MIN_CHUNK_BYTES = 1 << 18;
-    /// From this force size on, preallocation hardly makes the force faster.
+    /// From this fsync size on, preallocation hardly speeds up the fsync.
     static final int LARGE_FORCE_BYTES = 1 << 17;
     private static final long PAUSE_AFTER_FAILURE_NANOS = 1_000_000_000;
-    /// Outside of the heap: the kernel takes it from there without a copy.
+    /// Off-heap, so that the kernel reads it without a copy.
     private static final MemorySegment ZEROS =
             Arena.global().allocate(MAX_CHUNK_BYTES).asReadOnly();
 
@@ -61,7 +60,7 @@ final class SegmentPreallocator {
         return frontier;
     }
 
-    /// A force of so many bytes began; 0 if none did.
+    /// An fsync of this many bytes began; 0 if none did.
     void forced(long bytes) {
         if (bytes > 0) forcedBytes = bytes;
     }
@@ -112,7 +111,7 @@ final class SegmentPreallocator {
         context.meter().add(StorageMetric.FILLS_FAILED, 1);
         if (!isTold)
             LOG.warn(
-                    "cannot preallocate the log's next bytes, trying again later frontier={} why={}",
+                    "cannot preallocate log space, will retry later frontier={} why={}",
                     frontier,
                     why.toString());
         isTold = true;

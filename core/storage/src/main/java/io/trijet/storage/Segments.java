@@ -14,7 +14,7 @@ import java.util.Optional;
 /// Changed only by the log's lane. Any thread may look up a segment, because the array is replaced and never
 /// changed.
 final class Segments {
-    /// Above this number, a file is open only while it is written or forced.
+    /// Above this number, a file is open only while it is being written or fsynced.
     static final int MOST_OPEN = 64;
 
     private final Disk disk;
@@ -50,12 +50,12 @@ final class Segments {
         return List.of(all);
     }
 
-    /// Opens the existing file that begins at `start`; it is forced up to `forced`.
+    /// Opens the existing file that begins at `start`; it is durable up to `forced`.
     Segment open(long start, long forced) throws IOException {
         return add(new Segment(start, segmentBytes, this::openFile, forced));
     }
 
-    /// Creates the next file, filled with zeros. Its name is durable on return, its size with its first force.
+    /// Creates the next file, filled with zeros. Its name is durable on return, its size after its first fsync.
     Segment create(long start) throws IOException {
         // A file of this name is left from a failed attempt and was never part of the log.
         disk.delete(Segment.name(start));

@@ -7,14 +7,14 @@ import java.time.Duration;
 /// Settings of one log. `segmentBytes` must be equal on all members, because padding is part of the log.
 ///
 /// - `segmentBytes`: size of a segment, fixed when the directory is formatted.
-/// - `maxRecordBytes`: the largest record, header included; a larger append is refused.
-/// - `batchBytes`: how many appended bytes are written at the latest, before the pass ends; as much of the
-///   log's end can be read from memory.
+/// - `maxRecordBytes`: the largest record, header included; a larger append is rejected.
+/// - `batchBytes`: the number of appended bytes after which they are written even before the pass ends; the same amount
+///   of the log's end can be read from memory.
 /// - `fillAheadBytes`: how far ahead of the writer the files are filled with zeros.
 /// - `markInterval`: maximum age of the durable mark on the disk.
 /// - `verifyAll`: check every record below the mark at start, not only those of the last segment.
 /// - `scrub`: background check for damage.
-/// - `diverged`: limits for cut tails.
+/// - `diverged`: limits for truncated tails.
 /// - `cacheBytes`: how much of the log's end stays in the page cache.
 public record StorageConfig(
         long segmentBytes,
@@ -37,15 +37,14 @@ public record StorageConfig(
             throw new IllegalArgumentException(
                     "segment-size must be a multiple of 512 from 1024 to 1073741824, was " + segmentBytes);
         if (maxRecordBytes < 64 || maxRecordBytes > segmentBytes - RecordLayout.HEADER_BYTES)
-            throw new IllegalArgumentException("the longest record must have 64 to "
-                    + (segmentBytes - RecordLayout.HEADER_BYTES) + ", was " + maxRecordBytes);
+            throw new IllegalArgumentException("the maximum record size must be 64 to " + (segmentBytes - RecordLayout.HEADER_BYTES) + ", was " + maxRecordBytes);
         if (batchBytes < 512)
             throw new IllegalArgumentException("a batch must have at least 512 bytes, was " + batchBytes);
         if (fillAheadBytes < 0 || fillAheadBytes > segmentBytes)
             throw new IllegalArgumentException(
-                    "bytes filled ahead must be 0 to segment-size " + segmentBytes + ", was " + fillAheadBytes);
+                    "the preallocated bytes must be between 0 and segment-size " + segmentBytes + ", was " + fillAheadBytes);
         if (markInterval.isNegative() || markInterval.compareTo(Duration.ofSeconds(10)) > 0)
-            throw new IllegalArgumentException("the interval of marks must be 0 to 10 s, was " + markInterval);
+            throw new IllegalArgumentException("the durable mark interval must be 0 to 10 s, was " + markInterval);
         if (cacheBytes < 0) throw new IllegalArgumentException("cache-bytes must not be negative, was " + cacheBytes);
     }
 

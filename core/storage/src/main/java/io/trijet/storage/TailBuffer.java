@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// them through a mapping would cost a page fault for each new page. The buffer grows for a record larger than
 /// the usual batch, and shrinks again once that is written.
 ///
-/// Owned by the log's lane. The memory is reused, so a write must be over when it returns.
+/// Owned by the log's lane. The memory is reused, so a write must be complete when it returns.
 final class TailBuffer implements AutoCloseable {
     private final int usualBytes;
 
@@ -145,7 +145,7 @@ final class TailBuffer implements AutoCloseable {
 
     /// Moves the unwritten part to `memory` and drops the written one.
     private void moveTo(MemorySegment memory) {
-        assert glances == 0 : "the log was appended to under a reader";
+        assert glances == 0 : "the log was appended to while it was being read";
         MemorySegment.copy(bytes, written, memory, 0, used - written);
         first += written;
         used -= written;

@@ -5,11 +5,11 @@ import io.trijet.environment.Disk;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
-/// Removes the end of the log so that no crash brings it back.
+/// Truncates the log so that no crash can bring the tail back.
 ///
-/// First copies the tail to `diverged/`, then lowers the durable mark, so that nothing above the cut counts as
-/// damage, then deletes the bytes from the end backwards. Each step is durable before the next, so a crash
-/// leaves the whole old tail, its first part, or nothing of it.
+/// First copies the tail to `diverged/`, then lowers the durable mark, so that nothing above the truncation point
+/// counts as damage, then deletes the bytes from the end backwards. Each step is durable before the next, so a crash
+/// leaves the whole old tail, a prefix of it, or none of it.
 final class TailCut {
     private static final int CHUNK_BYTES = 1 << 16;
 

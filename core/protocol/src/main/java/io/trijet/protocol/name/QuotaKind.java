@@ -13,7 +13,7 @@ public enum QuotaKind {
     MESSAGES_IN("in", Unit.MESSAGES_A_SECOND, "messages sent"),
     BYTES_IN("in-bytes", Unit.BYTES_A_SECOND, "their bodies"),
     MESSAGES_OUT("out", Unit.MESSAGES_A_SECOND, "messages received; an empty response counts as one"),
-    BYTES_OUT("out-bytes", Unit.BYTES_A_SECOND, "bytes received, including properties"),
+    BYTES_OUT("out-bytes", Unit.BYTES_A_SECOND, "their bytes, with properties"),
     CONNECTIONS("connections", Unit.COUNT, "connections that send or receive");
 
     /// Unit of a quota's value.

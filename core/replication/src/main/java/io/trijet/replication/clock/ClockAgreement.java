@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 
 /// Finds the time on which a majority of the cluster's members agree. Pure.
 ///
-/// Clocks are compared by their origins: what each shows when this node's monotonic clock is at 0.
+/// Clocks are compared by their origins: the time that each shows when this node's monotonic clock is at 0.
 final class ClockAgreement {
     /// Clocks that differ by no more agree. Time servers keep them within milliseconds; the rest is for what the
     /// comparison itself can be wrong by.
@@ -17,9 +17,9 @@ final class ClockAgreement {
 
     private ClockAgreement() {}
 
-    /// The agreed origin: `own` if that is one of the majority, else the middle one of those that agree. Empty if no
-    /// majority of `members` does, or if there is nobody to compare with. Members that are not heard count as
-    /// members.
+    /// The agreed origin: `own` if it is part of the majority, otherwise the median of those that agree. Empty if
+    /// no majority of `members` agrees, or if there is no other clock to compare with. Unreachable members still
+    /// count toward `members`.
     static OptionalLong of(long own, Collection<Long> others, int members) {
         if (others.isEmpty()) return OptionalLong.empty();
         int majority = members / 2 + 1;

@@ -15,10 +15,10 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// Asks the other members what their wall clocks show and what time they know, and tells them this node's.
+/// Exchanges wall-clock readings and the agreed time with the other members.
 ///
-/// Owned by the lane `node`. An answer that took long tells nothing. A member of a version that does not listen on
-/// this channel never answers: it is asked a few times after each connection, and its clock is unknown.
+/// Owned by the lane `node`. A slow response is ignored. A member whose version does not listen on this channel never
+/// responds: it is queried a few times after each connection, and its clock remains unknown.
 final class ClockExchange implements Network.Receiver {
     /// No shard can have this name.
     static final String CHANNEL = "wall clocks";
@@ -71,7 +71,7 @@ final class ClockExchange implements Network.Receiver {
                 .toList();
     }
 
-    /// True once some member is connected, and each has told its clock or is not going to.
+    /// True once some member is connected, and each has reported its clock or is not going to.
     boolean haveAllAnswered() {
         return !connected.isEmpty()
                 && connected.values().stream()

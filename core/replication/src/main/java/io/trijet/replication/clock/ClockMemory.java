@@ -6,11 +6,11 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.util.Optional;
 
-/// Clock state that a node stores for its next process.
+/// Clock state that a node persists across restarts.
 ///
-/// `used` and `judged` are those of `ClockRule.Choice`, `isKnown` says whether the used time was known to be right.
-/// They count for a later process whose wall clock has the same origin: neither the wall clock nor the monotonic one
-/// was set meanwhile, so the machine was not started again.
+/// `used` and `judged` are those of `ClockRule.Choice`; `isKnown` indicates whether the time in use was known to be
+/// correct. They remain valid for a later process whose wall clock has the same origin: neither the wall clock nor the
+/// monotonic clock was set in between, so the machine was not rebooted.
 ///
 /// ```
 ///  0      8        16      17

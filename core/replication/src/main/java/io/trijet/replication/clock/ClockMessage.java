@@ -7,15 +7,15 @@ import java.nio.ByteOrder;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Question or answer between members about their clocks.
+/// A clock request or response between members.
 ///
 /// ```
 ///  0      1       9      17
 ///  ├ kind ┼ asked ┼ wall ┼ known ┤        big-endian
 /// ```
-/// `asked` is the asker's monotonic clock, which the answer repeats; `wall` is what the sender's wall clock shows, in
-/// milliseconds since 1970, right or wrong; `known` is the time that the sender has from a majority of members, or -1.
-/// Later versions may say more behind that.
+/// `asked` is the requester's monotonic clock, which the response echoes; `wall` is the sender's wall clock in
+/// milliseconds since 1970, correct or not; `known` is the time that the sender has from a majority of members, or -1.
+/// Later versions may append fields.
 record ClockMessage(boolean isQuestion, long askedNanos, long wallMillis, OptionalLong knownMillis) {
     private static final int BYTES = 25;
     private static final long UNKNOWN = -1;

@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 
 /// Decides which time a node uses. Pure.
 ///
-/// A clock is given by its origin: what it shows when the node's monotonic clock is at 0. It moves only when the wall
-/// clock is set or corrected.
+/// A clock is represented by its origin: the time that it shows when the node's monotonic clock is at 0. The origin
+/// changes only when the wall clock is set or adjusted.
 final class ClockRule {
     /// A wall clock that differs by no more was corrected by a time server, and is followed.
     static final long CORRECTION_MILLIS = 500;
@@ -42,7 +42,8 @@ final class ClockRule {
         }
     }
 
-    /// At the start, before any other member was heard. `stored` goes on from when the data was last in use.
+    /// At startup, before any other member has responded. `stored` continues from the time when the data was last
+    /// in use.
     static Choice first(long own, long stored, long certain, long nanos) {
         return Choice.of(isBehind(own, certain) ? stored : own, own, nanos);
     }

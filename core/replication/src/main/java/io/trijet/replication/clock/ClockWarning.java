@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/// Warning about a node's clock, for operators: a sentence with what to do. Pure.
+/// A warning about a node's clock for operators, including the remedy. Pure.
 record ClockWarning(Kind kind, String text) {
     /// Shorter outages are no reason to ask an operator: deletion waits for so long only.
     static final Duration LONG_GAP = Duration.ofHours(1);
 
-    private static final String CONFIRM = "if it is right, run 'trijet node confirm-clock'";
+    private static final String CONFIRM = "if the clock is correct, run 'trijet node confirm-clock'";
 
     enum Kind {
         NONE,
@@ -30,15 +30,14 @@ record ClockWarning(Kind kind, String text) {
             var apart = "the clock shows " + date(shownMillis) + ", " + length(Math.abs(aheadMillis))
                     + (aheadMillis > 0 ? " ahead of " : " behind ");
             return isAgreed
-                    ? new ClockWarning(Kind.APART, apart + "the other members': it is not used, set it right")
+                    ? new ClockWarning(Kind.APART, apart + "the other members' clocks: it is ignored until you correct it")
                     : new ClockWarning(
-                            Kind.DOUBTED, apart + "the time that this node has seen pass: set it right; " + CONFIRM);
+                            Kind.DOUBTED, apart + "the time that this node has observed: correct it; " + CONFIRM);
         }
         if (gapMillis < LONG_GAP.toMillis()) return new ClockWarning(Kind.NONE, "");
         return new ClockWarning(
                 Kind.UNCONFIRMED,
-                "the clock shows " + date(shownMillis) + ", and of the time before, this node did not run for "
-                        + length(gapMillis) + ": messages are deleted so much later; " + CONFIRM);
+                "the clock shows " + date(shownMillis) + ", which implies that this node was down for " + length(gapMillis) + ": deletion of messages by age is delayed by that long; " + CONFIRM);
     }
 
     private static String date(long millis) {

@@ -20,14 +20,13 @@ import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The one clock by which a node dates, delivers and deletes.
+/// The single clock that a node uses for timestamps, delayed delivery and retention.
 ///
-/// It shows what the node's wall clock shows, unless that stands apart from the other members' or behind what the
-/// node has stored (`ClockRule`); then it goes on at the pace of the monotonic clock. `ageMillis` leaves out time
-/// that neither this node nor a majority of members saw pass (`ObservedTime`), until an operator confirms the
-/// clock.
+/// It follows the node's wall clock, unless that deviates from the other members' clocks or is behind the node's stored
+/// time (`ClockRule`); then it advances at the rate of the monotonic clock. `ageMillis` excludes time that neither this
+/// node nor a majority of members observed (`ObservedTime`), until an operator confirms the clock.
 ///
-/// Any thread reads it. Decisions are made on the lane `node`: every second, and when a member has answered.
+/// Any thread may read it. Decisions are made on the lane `node`: every second, and when a member has responded.
 public final class NodeClock implements Clock {
     private static final Logger LOG = LoggerFactory.getLogger(NodeClock.class);
     private static final String FILE = "CLOCK";
@@ -45,7 +44,7 @@ public final class NodeClock implements Clock {
     private volatile TimeInUse time;
     private volatile boolean isAgreed;
     private volatile boolean isCompared;
-    /// A majority has agreed on the time that it uses, or somebody who knows it told.
+    /// A majority has agreed on the time in use, or a member that knows the time has reported it.
     private boolean isKnown;
     private ClockMemory saved;
     private ClockWarning.Kind warned = ClockWarning.Kind.NONE;
@@ -131,7 +130,8 @@ public final class NodeClock implements Clock {
         if (!memory().isLike(saved)) save();
     }
 
-    /// False while this process goes by its own wall clock and has not heard what the members say to that. Any thread.
+    /// False while this process uses its own wall clock and has not yet compared it with the members' clocks. Any
+    /// thread.
     public boolean isCompared() {
         return isCompared || members.getAsInt() == 1;
     }
@@ -181,8 +181,8 @@ public final class NodeClock implements Clock {
         return Optional.of(warning().text()).filter(text -> !text.isEmpty());
     }
 
-    /// An operator says that this node's wall clock is right. `refusal` hears on the lane `node` why that is not
-    /// believed; empty if it is. Any thread.
+    /// An operator confirms that this node's wall clock is correct. `refusal` receives, on the lane `node`, the
+    /// reason why the confirmation is rejected; empty if it is accepted. Any thread.
     public void confirm(Consumer<Optional<String>> refusal) {
         lane.post(() -> {
             long nanos = wall.nanos();
@@ -216,7 +216,7 @@ public final class NodeClock implements Clock {
     }
 
     private static void stop(IOException why) {
-        throw new UncheckedIOException("the time cannot be written", why);
+        throw new UncheckedIOException("cannot write the clock state", why);
     }
 
     /// Remembers until when the data was in use. Any thread, once.
@@ -230,7 +230,7 @@ public final class NodeClock implements Clock {
             file.writeDurably(memory().encode());
             file.close();
         } catch (IOException e) {
-            LOG.warn("the time was not written, deletion by age counts a little less why={}", e.toString());
+            LOG.warn("cannot write the clock state, deletion by age may be slightly delayed why={}", e.toString());
         }
     }
 

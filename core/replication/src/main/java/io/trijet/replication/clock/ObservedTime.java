@@ -7,10 +7,10 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The time that a data directory has certainly seen pass: all until `untilMillis`, without the gaps.
+/// The time that a data directory has certainly observed: everything up to `untilMillis`, excluding the gaps.
 ///
-/// A gap is time by the wall clock in which no process ran: an outage, or a clock that was set ahead; nobody can tell
-/// which. So what is deleted by its age must be old without the gaps.
+/// A gap is wall-clock time during which no process ran: either an outage or a clock that was set ahead, and the two
+/// cannot be distinguished. Data that is deleted by age must therefore be old enough without the gaps.
 ///
 /// ```
 ///  0       8       10

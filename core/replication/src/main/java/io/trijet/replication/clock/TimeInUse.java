@@ -4,11 +4,12 @@ package io.trijet.replication.clock;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// The time by which a node goes, as a pace of its monotonic clock, and how much of it the node has observed.
+/// The time that a node uses, expressed relative to its monotonic clock, and how much of it the node has observed.
 ///
-/// `before` is what was observed until `sinceNanos`: the start of this process, or the last time that all was known.
-/// `trustedOrigin` is present if `before` ends at a time that was known: the origin of the time that followed it. Then
-/// the gaps of `before` are no longer in question. They stay because they follow dates that nobody confirmed.
+/// `before` is the time observed until `sinceNanos`, which is the start of this process or the last moment at which the
+/// time was fully known. `trustedOrigin` is present if `before` ends at a known time, and is the origin of the time
+/// that followed. The gaps of `before` then need no confirmation; they are retained because they follow timestamps that
+/// were never confirmed.
 record TimeInUse(ClockRule.Choice choice, ObservedTime before, long sinceNanos, OptionalLong trustedOrigin) {
     private static final long NANOS_PER_MILLI = 1_000_000;
 

@@ -3,9 +3,9 @@ package io.trijet.replication.detector;
 
 import java.time.Duration;
 
-/// Timeouts of the failure detector. The defaults make a dead member known within a second.
+/// Timeouts of the failure detector. With the defaults a dead member is detected within a second.
 ///
-/// `lost` is how long a member whose connection broke has to come back before it is DOWN.
+/// `lost` is how long a member whose connection was lost has to reconnect before it is DOWN.
 public record DetectorConfig(Duration heartbeat, Duration suspect, Duration down, Duration lost) {
     public DetectorConfig {
         if (heartbeat.compareTo(Duration.ofMillis(10)) < 0)
@@ -15,7 +15,7 @@ public record DetectorConfig(Duration heartbeat, Duration suspect, Duration down
         if (down.compareTo(suspect) <= 0)
             throw new IllegalArgumentException("down must be longer than suspect " + suspect + ", was " + down);
         if (lost.isNegative() || lost.compareTo(down) > 0)
-            throw new IllegalArgumentException("lost must be 0 to down " + down + ", was " + lost);
+            throw new IllegalArgumentException("lost must be between 0 and down " + down + ", was " + lost);
     }
 
     public static DetectorConfig defaults() {

@@ -26,18 +26,18 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The failure detector of a node: which of the other members live. One for each node.
+/// The failure detector of a node: tracks which of the other members are alive. One per node.
 ///
-/// Owned by the lane `node`; `health` and `all` read a published picture and may be called from any thread.
-/// Members send each other a heartbeat every 100 ms; silence and broken connections make them SUSPECT, then
-/// DOWN (`HealthRule`). Time in which this node itself did not run is not held against the others, and one that
-/// was silent, but not dead, is given more time from then on (`TimeoutScale`).
+/// Owned by the lane `node`; `health` and `all` read a published snapshot and may be called from any thread. Members
+/// send each other a heartbeat every 100 ms; silence and lost connections make them SUSPECT, then DOWN (`HealthRule`).
+/// Time during which this node was itself paused does not count against the others, and a member that was silent but
+/// not dead gets a longer timeout from then on (`TimeoutScale`).
 public final class FailureDetector {
     /// The network channel of the heartbeats.
     public static final String CHANNEL = "node";
 
-    private static final MemberHealth STRANGER = new MemberHealth(State.DOWN, "it is no member of the cluster", 0);
-    private static final String STOPPED_SOON = "it is about to be stopped";
+    private static final MemberHealth STRANGER = new MemberHealth(State.DOWN, "it is not a member of the cluster", 0);
+    private static final String STOPPED_SOON = "it is about to shut down";
     private static final Logger log = LoggerFactory.getLogger(FailureDetector.class);
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
 
@@ -84,7 +84,7 @@ public final class FailureDetector {
         });
     }
 
-    /// Health of one member; for this node itself, whether it keeps up. One that has left, or was not heard of
+    /// Health of one member; for this node itself, whether it keeps up. A member that has left, or is not known
     /// yet, is DOWN. Any thread.
     public MemberHealth health(NodeId member) {
         return picture.getOrDefault(member, STRANGER);
@@ -126,14 +126,13 @@ public final class FailureDetector {
         return yielding.getOrDefault(member, "");
     }
 
-    /// From now on the other members are told this of who leads each shard. Asked on the lane `node`, with each
-    /// heartbeat.
+    /// Sets the source of the leader claims that are sent to the other members. Called on the lane `node`, with
+    /// each heartbeat.
     public void claim(Supplier<List<LeaderClaim>> leads) {
         ownClaims = leads;
     }
 
-    /// From now on `listener` hears, on `target`, when a member's state or the reason for it changes. Any
-    /// thread.
+    /// Notifies `listener`, on `target`, whenever a member's state or the reason for it changes. Any thread.
     public void onChange(Lane target, Listener listener) {
         lane.post(() -> subscriptions.add(new Subscription(target, listener)));
     }
@@ -149,8 +148,8 @@ public final class FailureDetector {
         return lagNanos;
     }
 
-    /// Says what keeps `source` (a shard, a lane) from keeping up: a stuck disk, a lagging lane; empty when it
-    /// does again. The other members are told and suspect this node. Any thread.
+    /// Reports what prevents `source` (a shard, a lane) from keeping up, such as a stalled disk or a lagging lane;
+    /// empty once it has recovered. The other members are notified and suspect this node. Any thread.
     public void report(String source, Optional<String> trouble) {
         lane.post(() -> {
             if (trouble.isPresent()) troubles.put(source, trouble.get());
@@ -159,9 +158,9 @@ public final class FailureDetector {
         });
     }
 
-    /// Says why this node is unfit to lead for `source` (a shard); empty when it is fit again. While any says
-    /// so it is to lead nothing, and goes on with all else; the others hear of it with the next sign of life.
-    /// Any thread.
+    /// Reports why this node is unfit to lead, on behalf of `source` (a shard); empty once it is fit again. While
+    /// any source reports a reason, the node yields all leadership but continues its other work; the other members
+    /// learn of it with the next heartbeat. Any thread.
     public void yieldWhile(String source, Optional<String> why) {
         lane.post(() -> {
             if (why.isPresent()) unfit.put(source, why.get());
@@ -170,8 +169,8 @@ public final class FailureDetector {
         });
     }
 
-    /// Tells the others that this node is to lead nothing until it is started again: it will be stopped. It
-    /// goes on with all else. Any thread.
+    /// Notifies the other members that this node yields all leadership until it restarts, because it is about to
+    /// shut down. It continues its other work. Any thread.
     public void yieldLeads() {
         intend(NodeHeartbeat.Intent.YIELDS);
     }
@@ -181,8 +180,8 @@ public final class FailureDetector {
         intend(NodeHeartbeat.Intent.STAYS);
     }
 
-    /// Tells the others that this node is about to end: it is DOWN at once. Nothing is sent afterwards. Any
-    /// thread.
+    /// Notifies the other members that this node is shutting down, so that it is DOWN immediately. Nothing is sent
+    /// afterwards. Any thread.
     public void leave() {
         intend(NodeHeartbeat.Intent.LEAVES);
     }
@@ -361,7 +360,7 @@ public final class FailureDetector {
             return intent == NodeHeartbeat.Intent.LEAVES;
         }
 
-        /// False for a heartbeat that is older than one already heard.
+        /// False for a heartbeat that is older than one already received.
         boolean hear(NodeHeartbeat heartbeat, long now) {
             boolean late = everHeard && heartbeat.boot() == boot && heartbeat.sequence() <= sequence;
             if (late) return false;

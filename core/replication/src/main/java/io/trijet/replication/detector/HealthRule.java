@@ -3,7 +3,7 @@ package io.trijet.replication.detector;
 
 import io.trijet.replication.MemberHealth.State;
 
-/// Judges a member by how long it has been silent. Pure.
+/// Derives a member's health from how long it has been silent. Pure.
 public final class HealthRule {
     private HealthRule() {}
 

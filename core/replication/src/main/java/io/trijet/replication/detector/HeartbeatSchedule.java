@@ -3,8 +3,8 @@ package io.trijet.replication.detector;
 
 import java.time.Duration;
 
-/// The times of heartbeats: whole multiples of their interval by the node's own clock. So the heartbeats of all
-/// that share a thread are one wake-up of it, and what they say to one member is one write and one read.
+/// Schedules heartbeats at whole multiples of their interval on the node's own clock. All heartbeats on one thread
+/// therefore share one wake-up, and those to the same member share one write and one read.
 public final class HeartbeatSchedule {
     private HeartbeatSchedule() {}
 

@@ -3,9 +3,9 @@ package io.trijet.replication.detector;
 
 import io.trijet.environment.NodeId;
 
-/// Number of the cluster's shards that each member leads, as this node knows it. Any thread.
+/// The number of the cluster's shards that each member leads, as this node knows it. Thread-safe.
 ///
-/// Clients that ask for a route while one node leads everything have nowhere else to go when it dies.
+/// Clients that fetch a route while one node leads every shard have no alternative broker when that node dies.
 public interface LeaderCounts {
     /// This node leads more shards than it should, and this one is the one to go.
     boolean isTooMuch();

@@ -15,9 +15,10 @@ import java.util.Optional;
 ///  0         1      2        4             8      16         24       26
 ///  ├ version ┼ kind ┼ sender ┼ fingerprint ┼ boot ┼ sequence ┼ shards ┼ leads ┼ trouble (UTF-8, to the end) ─┤
 /// ```
-/// `boot` is drawn at each start and `sequence` counts from there, so a late heartbeat cannot bring a leaver
-/// back to life. `leads` says of each shard who leads it as the sender knows: a term (8) and a member's number
-/// (2), `NOBODY` if it hears no leader. An empty `trouble` means that disk and lanes keep up.
+/// `boot` is chosen at random at each start and `sequence` counts from there, so a delayed heartbeat cannot revive a
+/// node that has left. `leads` gives the leader of each shard as the sender knows it: a term (8) and a member number
+/// (2), or `NOBODY` if the sender is in contact with no leader. An empty `trouble` means that the disk and the lanes
+/// keep up.
 record NodeHeartbeat(
         Intent intent, int sender, int fingerprint, long boot, long sequence, List<Lead> leads, String trouble) {
     static final int MAX_TROUBLE_BYTES = 256;

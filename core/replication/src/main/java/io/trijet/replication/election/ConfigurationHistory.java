@@ -24,12 +24,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Which members vote, as this member's log says (`raft`).
+/// The voting configurations in this member's log (`raft`).
 ///
-/// Owned by the shard's lane. A configuration holds from the moment its record is appended here, safe or not, and
-/// is taken back if that record is cut off. So the last one that is known to be committed is kept, and one after
-/// it: whoever appends another has made the one before safe. Both are on the disk before the record is written to
-/// the log, so that no start has to search the log for it.
+/// Owned by the shard's lane. A configuration takes effect as soon as its record is appended here, safe or not, and is
+/// reverted if that record is truncated. The last configuration known to be committed is therefore kept, plus one after
+/// it: a leader appends another only after the previous one is safe. Both are on disk before the record is written to
+/// the log, so that startup never has to search the log for them.
 ///
 /// ```
 ///  configuration file:  count 1, configurations …
@@ -53,8 +53,8 @@ public final class ConfigurationHistory {
         var _ = cutTo(logEnd);
     }
 
-    /// For a member that never ran and is given a log of another cluster, which ends here in `term`: whoever voted
-    /// there, these members do now. Durable on return.
+    /// For a member that has never run and is given another cluster's log, which ends here in `term`: these members
+    /// replace the voters of that cluster. Durable on return.
     public static void beginAt(Disk memory, List<NodeId> members, long term, long end) throws IOException {
         var names = members.stream().map(NodeId::name).toList();
         var all = VotingConfiguration.ofFirst(members.size()).endingAt(end);
@@ -87,7 +87,7 @@ public final class ConfigurationHistory {
         }
     }
 
-    /// False for a directory that replaced a lost one, until it hears who votes.
+    /// False for a directory that replaced a lost one, until it receives the voting configuration.
     public boolean isKnown() {
         return latest.isPresent() || settled.isKnown();
     }
@@ -109,12 +109,12 @@ public final class ConfigurationHistory {
         return voting().contains(membership.numberOf(member));
     }
 
-    /// The newest that is known to be committed: what other members may be told.
+    /// The newest configuration known to be committed, which may be sent to other members.
     public LoggedConfiguration committed(long safeEnd) {
         return latest.filter(newer -> newer.voting().end() <= safeEnd).orElse(settled);
     }
 
-    /// Whose votes and copies count, as far as that is safe.
+    /// The members whose votes and replicas count, according to the committed configuration.
     public VotersView committedVoters(long safeEnd) {
         var voting = committed(safeEnd).voting();
         return new VotersView(members(voting.voters()), voting.isJoint() ? members(voting.next()) : Set.of());
@@ -134,7 +134,7 @@ public final class ConfigurationHistory {
     /// Its record was appended, and ends at `end`. Durable on return.
     public void appended(LoggedConfiguration record, long end) throws IOException {
         var next = new LoggedConfiguration(record.term(), record.voting().endingAt(end), record.names());
-        // The log only comes to what was told already.
+        // The log is only catching up with a configuration that was already received.
         if (!next.isNewerThan(settled)) return;
         latest.filter(before -> before.voting().end() < end).ifPresent(before -> settled = before);
         latest = Optional.of(checked(next));
@@ -180,8 +180,7 @@ public final class ConfigurationHistory {
             // Nobody else is ever given the number of one that has left.
             if (!name.isEmpty() && !told.isEmpty() && !name.equals(told))
                 throw new IOException(
-                        "the cluster numbers its members " + found.names() + ", and this node " + own
-                                + ": write 'members' in the order that the other nodes have. If nodes were added on both sides of a forced recovery, give this one a new data directory");
+                        "the cluster numbers its members " + found.names() + ", but this node numbers them " + own + ": list 'members' in the same order as on the other nodes. If nodes were added on both" + " sides of a forced recovery, give this node a new data directory");
         }
         return found;
     }

@@ -9,11 +9,11 @@ import io.trijet.replication.detector.LeaderCounts;
 import io.trijet.replication.leader.LeaderRole;
 import java.util.Optional;
 
-/// Chooses the member to which a leader hands its shard, because its node leads too many, is outside of the zones
-/// that are preferred to lead, or is to lead none
-/// (`raft`). Asked with every heartbeat. Owned by the shard's lane.
+/// Chooses the member to which a leader transfers leadership because its node leads too many shards, is outside the
+/// preferred leader zones, or is yielding all leadership (`raft`). Called with every heartbeat. Owned by the shard's
+/// lane.
 public final class LeaderBalancer {
-    /// After the lead changed, or should have.
+    /// The pause after a leadership change, or an attempted one.
     private static final long PAUSE_NANOS = 500_000_000L;
 
     private final Membership membership;
@@ -38,15 +38,16 @@ public final class LeaderBalancer {
         this.leaderCounts = leaderCounts;
     }
 
-    /// `isCalm`: no leadership ended soon lately; else a shard only leaves a node that is to lead nothing.
-    /// `changedNanos` is when the lead last changed, or should have; `Long.MIN_VALUE` if never.
+    /// `isCalm`: no leader was replaced early recently; otherwise leadership moves only off a node that is yielding
+    /// all leadership. `changedNanos` is the time of the last leadership change or attempt; `Long.MIN_VALUE` if
+    /// there was none.
     public Optional<Wish> due(LeaderRole leading, boolean isCalm, long changedNanos, long nowNanos) {
         if (changedNanos != Long.MIN_VALUE && nowNanos - changedNanos < PAUSE_NANOS) return Optional.empty();
         var self = membership.self();
         if (detector.yields(self))
             return heir(leading, Integer.MAX_VALUE, true)
                     .or(() -> heir(leading, Integer.MAX_VALUE, false))
-                    .map(to -> new Wish(to, self + " is to lead nothing: " + detector.whyYields(self)));
+                    .map(to -> new Wish(to, self + " is yielding all leadership: " + detector.whyYields(self)));
         if (!isCalm) return Optional.empty();
         boolean isInLeaderZone = sites.isInLeaderZone(self);
         var nearer = isInLeaderZone ? Optional.<NodeId>empty() : heir(leading, Integer.MAX_VALUE, true);
@@ -54,7 +55,7 @@ public final class LeaderBalancer {
         // It must be better off afterwards than this node is now.
         if (leaderCounts.isTooMuch())
             return heir(leading, leaderCounts.of(self) - 1, isInLeaderZone)
-                    .map(to -> new Wish(to, self + " led too many groups"));
+                    .map(to -> new Wish(to, self + " led too many broker names"));
         return Optional.empty();
     }
 

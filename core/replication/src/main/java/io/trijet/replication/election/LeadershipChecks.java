@@ -4,8 +4,8 @@ package io.trijet.replication.election;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Callers that wait until it is certain that this member leads (Raft: read index), by the token of their
-/// question. Owned by the shard's lane.
+/// Callers that wait for confirmation that this member is the leader (Raft: read index), keyed by the token of their
+/// request. Owned by the shard's lane.
 public final class LeadershipChecks {
     private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
     private long lastToken;

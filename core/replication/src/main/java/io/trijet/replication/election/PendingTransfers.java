@@ -7,10 +7,9 @@ import io.trijet.replication.log.ReplicatedLog;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The transfer of leadership that is under way, and the callers that wait for its outcome. Owned by the
-/// shard's lane.
+/// The leadership transfer in progress, and the callers that wait for its outcome. Owned by the shard's lane.
 ///
-/// The core of consensus carries it out; here it is remembered until it is known who leads.
+/// The consensus core performs the transfer; this class tracks it until the new leader is known.
 public final class PendingTransfers {
     private final ReplicatedLog local;
     private final long patienceNanos;
@@ -39,15 +38,16 @@ public final class PendingTransfers {
         return wanted.map(Wanted::to);
     }
 
-    /// Somebody else wants what is under way: both hear how it ends.
+    /// Another caller requests the transfer that is in progress: both receive its outcome.
     public void join(Consumer<TransferOutcome> outcome) {
         wanted = wanted.map(one -> one.alsoTelling(outcome));
     }
 
-    /// This member begins to lead: somebody may have wanted that just now. If it had handed over, that failed.
+    /// This member becomes the leader, which a caller may just have requested. If it had been transferring
+    /// leadership away, that transfer failed.
     public void leads(long nowNanos) {
         lastNanos = nowNanos;
-        finish(new TransferOutcome.Refused("the member that was to lead did not win, and this one was elected again"));
+        finish(new TransferOutcome.Refused("the transfer target did not win the election, and this member was re-elected"));
     }
 
     /// When the last one began, or this member began to lead; `Long.MIN_VALUE` if neither happened.
@@ -55,7 +55,8 @@ public final class PendingTransfers {
         return lastNanos;
     }
 
-    /// Before the core hears of it: that may tell the next leader at once to take over. `why`, for people: a phrase.
+    /// Call before notifying the core, which may immediately ask the next leader to take over. `why` is a
+    /// human-readable phrase.
     public void begin(NodeId to, String why, long nowNanos, Consumer<TransferOutcome> outcome) {
         local.listener().handsOver();
         lastNanos = nowNanos;
@@ -88,7 +89,7 @@ public final class PendingTransfers {
 
     public void tick(long nowNanos, boolean isLeader) {
         if (wanted.isEmpty() || isLeader || nowNanos < wanted.get().deadlineNanos()) return;
-        finish(new TransferOutcome.Refused("this member stepped down, and nobody is known to lead yet"));
+        finish(new TransferOutcome.Refused("this member stepped down, and no new leader is known yet"));
     }
 
     private void lift() {

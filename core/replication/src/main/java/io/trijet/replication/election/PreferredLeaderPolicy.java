@@ -11,8 +11,8 @@ import io.trijet.replication.leader.LeaderRole;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Decides when a shard returns to the member that is preferred to lead it (`raft`). Asked by whoever leads,
-/// with every heartbeat. Owned by the shard's lane.
+/// Decides when leadership of a shard returns to its preferred leader (`raft`). Called by the current leader with every
+/// heartbeat. Owned by the shard's lane.
 public final class PreferredLeaderPolicy {
     private final Membership membership;
     private final FailureDetector detector;
@@ -39,7 +39,7 @@ public final class PreferredLeaderPolicy {
         return membership.configuredLeader();
     }
 
-    /// `changedNanos` is when the lead last changed, or should have; `Long.MIN_VALUE` if never.
+    /// `changedNanos` is the time of the last leadership change or attempt; `Long.MIN_VALUE` if there was none.
     public boolean isDue(LeaderRole leading, long logEnd, long changedNanos, long nowNanos) {
         var preferred = preferred();
         if (watched.filter(preferred::equals).isEmpty()) aliveSinceNanos = OptionalLong.empty();

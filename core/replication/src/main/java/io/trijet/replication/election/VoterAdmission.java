@@ -14,12 +14,12 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The voters of a shard, and how a data directory that nobody knows becomes one (`raft`).
+/// The voters of a shard, and the admission of an unknown data directory as a voter (`raft`).
 ///
-/// Owned by the shard's lane. A directory that replaced another (a wiped disk) may have forgotten a vote. It
-/// learns the log first; then the leader appends a record that names it, and once the others, among whom it
-/// does not count yet, have committed that, it counts. What was promised in the lost directory was promised in
-/// a term that is over by then, since whoever commits follows this leader's term.
+/// Owned by the shard's lane. A directory that replaced another (a wiped disk) may have forgotten a vote. It first
+/// replicates the log as a learner; then the leader appends a record that names it, and it counts once the other voters
+/// have committed that record without it. Any promise of the lost directory was made in a term that has ended by then,
+/// since every member that commits follows this leader's term.
 public final class VoterAdmission {
     private static final Logger logger = LoggerFactory.getLogger(VoterAdmission.class);
 

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Chooses the voters to which a leader changes its shard now (`raft`). Keeps nothing: a leader that takes over
-/// comes to the same.
+/// Chooses the next voter set that a leader proposes for its shard (`raft`). Stateless, so a new leader reaches the
+/// same decision.
 ///
-/// A member becomes a voter only once it is in sync, so that a change never makes acknowledgements wait for a
-/// copy of the log. As long as too few of the wanted ones are there, the voters stay as they are.
+/// A member becomes a voter only once it is in sync, so that a change never makes acknowledgements wait for a replica
+/// to catch up. While too few of the desired voters are ready, the voters stay unchanged.
 public final class VoterChange {
     /// Of two voters none may fail, as of one, and each message waits for both.
     private static final int TOO_FEW_TO_GAIN = 2;
@@ -38,8 +38,8 @@ public final class VoterChange {
         return isWorthIt && areReady(leading, now, target) ? target : now.voters();
     }
 
-    /// The same after a forced recovery, until all vote that are to: each joins as soon as it is in sync, because the
-    /// few voters have the only copies.
+    /// The same after a forced recovery, until all desired members are voters: each joins as soon as it is in sync,
+    /// because the few voters hold the only replicas.
     public MemberSet regrown(LeaderRole leading, VotingConfiguration now) {
         if (now.isJoint()) return now.next();
         var target = toVote();
@@ -60,7 +60,7 @@ public final class VoterChange {
         return numbers(wanted.wanted().isEmpty() ? Set.copyOf(membership.members()) : wanted.wanted());
     }
 
-    /// None if this node has not heard of one of them yet.
+    /// Empty if this node does not know one of them yet.
     private MemberSet numbers(Set<NodeId> nodes) {
         int[] numbers = nodes.stream().mapToInt(membership::numberOf).toArray();
         for (int number : numbers) if (number < 0) return MemberSet.NONE;
@@ -83,8 +83,8 @@ public final class VoterChange {
         return admission.isTrusted(member) && replicator.confirms() && replicator.isInSync();
     }
 
-    /// Who leads next if this member does not vote any more: whoever has most of the log.
-    /// A member that `yields` would refuse the lead.
+    /// The next leader if this member is no longer a voter: the member with the longest log. A member that `yields`
+    /// would reject leadership.
     public Optional<NodeId> successor(LeaderRole leading, VotingConfiguration now, Predicate<NodeId> yields) {
         if (now.isJoint() || now.contains(membership.numberOf(membership.self()))) return Optional.empty();
         Optional<NodeId> best = Optional.empty();

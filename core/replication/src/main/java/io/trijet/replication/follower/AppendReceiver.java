@@ -24,12 +24,12 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Receives the log of a leader in one term: cuts what went on differently, appends what follows, reports how
-/// far it is.
+/// Receives the log of a leader in one term: truncates a divergent tail, appends what follows, and reports its
+/// progress.
 ///
-/// Owned by the shard's lane. Invariant: once `isAligned`, this log is a prefix of the sender's.
-/// Repeated and reordered messages change nothing: what is here is skipped, what is ahead is asked for again,
-/// an older link is dead.
+/// Owned by the shard's lane. Invariant: once `isAligned`, this log is a prefix of the sender's. Duplicated and
+/// reordered messages are harmless: records already present are skipped, records beyond a gap are requested again, and
+/// an older link is ignored.
 public final class AppendReceiver {
     private static final Logger logger = LoggerFactory.getLogger(AppendReceiver.class);
 
@@ -145,9 +145,7 @@ public final class AppendReceiver {
     /// The damaged range ends with what only this member ever had: nobody can give what belongs there.
     private void fetchAgain(LogPoint common) throws IOException {
         parts.local().log().giveUpCorruptRanges(common.position());
-        context.fail(new IOException("the log is damaged around " + common + ", where that of " + from
-                + " goes on differently: this node ends, and fetches its log from before the damage on when it is"
-                + " started again"));
+        context.fail(new IOException("the log is damaged around " + common + ", where it diverges from the log of " + from + ": this node stops, and when restarted refetches its log from before the damage"));
     }
 
     private boolean isSame(LogPoint common) throws IOException {
@@ -155,9 +153,7 @@ public final class AppendReceiver {
         var mine = common.position() == log.end() ? log.lastPoint() : log.pointAt(common.position());
         if (mine.equals(common)) return true;
         parts.meter().add(ReplicationMetric.CHAIN_MISMATCHES, 1);
-        context.fail(new IOException("the log of " + from + " has " + common + " where this one has " + mine
-                + ": the same term was written twice, or one of the logs is damaged. 'trijet log"
-                + " verify' tells which. " + DataDirectory.REPLACEMENT));
+        context.fail(new IOException("the log of " + from + " has " + common + " where this log has " + mine + ": either the same term was written twice or one of the logs is damaged. 'trijet log" + " verify' shows which. " + DataDirectory.REPLACEMENT));
         return false;
     }
 
@@ -177,10 +173,7 @@ public final class AppendReceiver {
         if (isAllowed) return true;
         parts.meter().add(ReplicationMetric.CUTS_REFUSED, 1);
         context.fail(new IOException(
-                from + " leads term " + term + " and wants this log cut to " + position + ", but it is" + " safe up to "
-                        + safeEnd
-                        + ": acknowledged messages would be lost. Keep this data directory, which has them: see recovery.md in"
-                        + " the documentation"));
+                from + " is the leader of term " + term + " and asks to truncate this log to " + position + ", but it is safe up to " + safeEnd + ": acknowledged messages would be lost. Keep this data directory, which has them: see" + " recovery.md in the documentation"));
         return false;
     }
 
@@ -226,7 +219,8 @@ public final class AppendReceiver {
             parts.meter().add(ReplicationMetric.REPEATED, 1);
             report(false);
         } else if (!log.hasRoom(size - here)) {
-            // Told nothing, the leader sends it again later. What is here is served meanwhile.
+            // Without a response the leader retransmits it later. The existing log is still served
+            // meanwhile.
             isFull = true;
             parts.meter().add(ReplicationMetric.APPENDS_PUT_OFF, 1);
         } else if (here > 0 || isSame(append.previous())) {
@@ -338,8 +332,8 @@ public final class AppendReceiver {
         context.giveUpCopy();
     }
 
-    /// What was on its way when the leader was told how this log stands has arrived since: the leader's point
-    /// lies in it, below what is safe by now.
+    /// True if records that were in flight when this log's state was reported to the leader have arrived since, so
+    /// that the leader's point now lies within this log, below the current safe end.
     private boolean isOvertaken(LogPoint at) throws IOException {
         var log = parts.local().log();
         boolean isHeld = at.position() >= log.startPosition()

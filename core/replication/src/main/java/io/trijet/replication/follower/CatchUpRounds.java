@@ -3,11 +3,11 @@ package io.trijet.replication.follower;
 
 import java.time.Duration;
 
-/// Judges when a follower has caught up with a leader whose log goes on growing.
+/// Decides when a follower has caught up with a leader whose log keeps growing.
 ///
-/// It goes in rounds (Ongaro, "Consensus: Bridging Theory and Practice", 4.2.1): each takes in what the leader
-/// had when the round began. The follower has caught up once a round was short: what is missing then is what
-/// came during that round.
+/// It works in rounds (Ongaro, "Consensus: Bridging Theory and Practice", 4.2.1): each round replicates what the leader
+/// had when the round began. The follower has caught up once a round was short: it then lacks only what was appended
+/// during that round.
 public final class CatchUpRounds {
     static final Duration SHORT_ROUND = Duration.ofMillis(500);
 

@@ -27,9 +27,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// The role of a follower: takes in the log of the one member that may open this term.
+/// The follower role: receives the log of the one member that may open this term.
 ///
-/// Owned by the shard's lane. Goes on serving below the safe end while the leader is gone.
+/// Owned by the shard's lane. Keeps serving data below the safe end while there is no leader.
 public final class FollowerRole implements ReplicaRole {
     private final long term;
     private final Optional<NodeId> opener;
@@ -38,7 +38,7 @@ public final class FollowerRole implements ReplicaRole {
     private final ReplicaContext context;
     // Set once the opener of the term leads.
     private @Nullable AppendReceiver receiver;
-    // Set while the opener, not yet leading, copies the tail from here.
+    // Set while the member that opens the term, and is not yet the leader, copies the tail from here.
     private @Nullable FollowerReplicator donation;
     private long donatedLink;
 

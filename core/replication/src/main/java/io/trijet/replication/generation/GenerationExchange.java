@@ -15,11 +15,11 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the other members this one's generation, and knows which of them it is in conflict with. Owned by the shard's
-/// lane.
+/// Advertises this member's generation to the other members, and tracks which of them it conflicts with. Owned by the
+/// shard's lane.
 ///
-/// A member of the first generation says nothing. Any other tells it with every heartbeat to those that have not said
-/// hello in it, and once a second to all while the recovery is not over.
+/// A member of the first generation sends nothing. Any other sends its generation with every heartbeat to the members
+/// that have not sent a hello in that generation, and once a second to all members until the recovery is complete.
 public final class GenerationExchange {
     private static final Logger logger = LoggerFactory.getLogger(GenerationExchange.class);
     private static final long ROUND_NANOS = Duration.ofSeconds(1).toNanos();
@@ -81,12 +81,11 @@ public final class GenerationExchange {
         var rivals = rivals().keySet();
         return rivals.isEmpty()
                 ? conflicts.firstKey()
-                        + " was recovered by force, and the disk is too full to follow it: free some space"
-                : "this node and " + rivals
-                        + " were recovered by force without each other, and have different messages: say whose go on with 'trijet recover --keep NODE'";
+                        + " performed a forced recovery, and this node's disk is too full to join it: free some" + " space"
+                : "this node and " + rivals + " went through independent forced recoveries and have different messages: choose which" + " to keep with 'trijet recover --keep NODE'";
     }
 
-    /// The members that were heard lately in a rival generation.
+    /// The members that recently reported a rival generation.
     public SortedMap<NodeId, Generation> rivals() {
         var rivals = new TreeMap<NodeId, Generation>();
         conflicts.forEach((member, conflict) -> {

@@ -15,9 +15,9 @@ import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/// This member's generation on its disk, and the time in which consumers are checked. Owned by the shard's lane.
+/// Persists this member's generation, and the period during which consumers are checked. Owned by the shard's lane.
 ///
-/// A shard that was never recovered has no such file. A check that a restart interrupts begins again.
+/// A shard that was never recovered has no such file. A check period that a restart interrupts starts over.
 ///
 /// ```
 ///  generation file:  version 1, founded here 1, `GenerationState`
@@ -54,7 +54,7 @@ public final class GenerationStore {
             var from = new BigEndianReader(MemorySegment.ofArray(bytes));
             int version = from.getByte();
             if (version != VERSION)
-                throw new IOException("the generation file has version " + version + ", not " + VERSION);
+                throw new IOException("the generation file has version " + version + ", expected " + VERSION);
             isFounder = from.getFlag("founded here");
             stored = GenerationState.read(from);
         } catch (MalformedMemberMessageException e) {
@@ -80,7 +80,7 @@ public final class GenerationStore {
         return stored.checkNanos() > 0 ? OptionalLong.of(stored.checkFrom()) : OptionalLong.empty();
     }
 
-    /// What the others are told.
+    /// The state that is sent to the other members.
     public GenerationState state() {
         return new GenerationState(generation(), isRestored(), stored.checkFrom(), checkNanos());
     }

@@ -16,14 +16,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// Asks all members how they stand, for an operator who considers a forced recovery. Owned by the shard's lane.
+/// Queries the state of all members, for an operator who is considering a forced recovery. Owned by the shard's lane.
 ///
-/// It ends when all have answered that are not known to be down, or after a second. One survey runs at a time, and
-/// whoever asks meanwhile gets the next one.
+/// It ends when all members that are not known to be down have responded, or after a second. One survey runs at a time;
+/// a caller that arrives meanwhile gets the next one.
 public final class ReplicaSurvey {
     private static final long PATIENCE_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /// Hears the answers of the other members.
+    /// Receives the responses of the other members.
     public interface Caller {
         void answered(SortedMap<NodeId, RecoveryRule.Survivor> answers) throws IOException;
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Forced recovery: which generation a member belongs to, what the members tell each other of that, and the survey that
-/// comes before a recovery.
+/// Forced recovery: which generation a member belongs to, how members exchange that information, and the survey that
+/// precedes a recovery.
 @NullMarked
 package io.trijet.replication.generation;
 

@@ -4,10 +4,10 @@ package io.trijet.replication.leader;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/// Computes the safe end (commit index, high watermark) from how far every member is on its disk. One case for
-/// each mode. Pure; allocates nothing.
+/// Computes the safe end (commit index, high watermark) from each member's on-disk position. One case per mode. Pure;
+/// allocates nothing.
 ///
-/// A position here is "on the disk": forced, or with `flush=async` written.
+/// A position here is "on disk": fsynced, or with `flush=async` merely written.
 public sealed interface CommitRule {
     /// `local` is the leader's own position, the first `count` of `replicas` those of the replicas that are
     /// connected, aligned with this term's leader, and count.

@@ -3,15 +3,15 @@ package io.trijet.replication.leader;
 
 import java.time.Duration;
 
-/// How fast a replica gets the log that it has missed, while nothing waits for it: so that producers notice
-/// little of a new one. Pure.
+/// Throttles a replica that is catching up while no acknowledgement waits for it, so that adding a replica hardly
+/// affects producers. Pure.
 ///
-/// Without new messages it may take all that it can. With them it gets twice as much as they are at least: else
-/// it would never be done.
+/// Without incoming messages the rate is unlimited. With them it is at least twice the incoming rate; otherwise the
+/// replica would never catch up.
 final class CopyPace {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
     private static final long LONGEST_LOOK = Duration.ofMinutes(1).toNanos();
-    /// Consumers that commit write so much, whom a copy does not disturb.
+    /// Offset commits alone can write this much, and a catch-up does not disturb them.
     private static final long QUIET_PER_SECOND = 16 * 1024;
 
     private final long bytesPerSecond;

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /// Replicates the leader's log to one follower.
 ///
-/// Owned by the shard's lane. Says hello, finds the last common point in one round trip, then streams; a member
-/// whose log has nothing in common any more gets a checkpoint first. Whatever is lost on the way is said again.
+/// Owned by the shard's lane. Sends a hello, finds the last common point in one round trip, then streams; a member
+/// whose log no longer overlaps gets a checkpoint first. Lost messages are retransmitted.
 public final class FollowerReplicator {
     private static final Logger logger = LoggerFactory.getLogger(FollowerReplicator.class);
     private static final int ALIGN_ATTEMPTS = 10;
@@ -237,8 +237,7 @@ public final class FollowerReplicator {
     private void snapshot(long link, Optional<HardStateStore.Snapshot> snapshot) {
         if (snapshot.isEmpty()) {
             logger.error(
-                    "broker={} member={} reason=\"its log cannot be continued from position {} and there is no"
-                            + " checkpoint that helps\" term={}",
+                    "broker={} member={} reason=\"its log cannot be continued from position {} and no usable" + " checkpoint exists\" term={}",
                     parts.shard(),
                     to,
                     parts.local().log().startPosition(),
@@ -303,8 +302,7 @@ public final class FollowerReplicator {
     private void tellCut(Aligned aligned) {
         parts.local().countCut(aligned.cutBytes(), aligned.cutMessages());
         logger.warn(
-                "broker={} member={} came back with what this log does not have: bytes={} messages={} kept=diverged/"
-                        + " term={}",
+                "broker={} member={} rejoined with a divergent tail: bytes={} messages={} kept=diverged/" + " term={}",
                 parts.shard(),
                 to,
                 aligned.cutBytes(),

@@ -24,10 +24,10 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 
-/// The role of a leader in one term: replicates to every follower and raises the safe end.
+/// The leader role in one term: replicates to every follower and advances the safe end.
 ///
-/// Owned by the shard's lane. Nothing becomes safe before the term's opening record is: a copy of an older
-/// term's records could still lose against a log that ends in a term between (Raft §5.4.2).
+/// Owned by the shard's lane. Nothing becomes safe before the term's opening record does: replicated records of an
+/// older term could still be overwritten by a log that ends in an intermediate term (Raft §5.4.2).
 public final class LeaderRole implements ReplicaRole {
     private final long term;
     private final long openingEnd;
@@ -126,7 +126,7 @@ public final class LeaderRole implements ReplicaRole {
 
     private void tellSafeEnd() {
         isTellingDue = false;
-        // While something is on its way, the append after it, or the next move of the safe end, tells.
+        // While records are in flight, the next append or the next advance of the safe end carries the news.
         boolean isQuiet = parts.local().safeEnd() == parts.local().log().end();
         if (hasEnded || parts.local().isDead() || !isQuiet) return;
         for (var replicator : replicators.values()) replicator.tellSafeEndIfNew();
@@ -271,7 +271,7 @@ public final class LeaderRole implements ReplicaRole {
 
     public FollowerReplicator replicator(NodeId member) {
         var replicator = replicators.get(member);
-        if (replicator == null) throw new IllegalStateException(member + " is not fed from here");
+        if (replicator == null) throw new IllegalStateException(member + " is not replicated to from this member");
         return replicator;
     }
 }

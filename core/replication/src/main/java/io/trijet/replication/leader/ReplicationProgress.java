@@ -15,9 +15,9 @@ import java.util.Optional;
 
 /// Progress of one follower (etcd: `Progress`, `Inflights`): what was sent, what arrived, what is on its disk.
 ///
-/// Owned by the shard's lane. Invariant: `onDisk <= writtenThere <= sentEnd` and `next <= sentEnd`. What is in
-/// flight is bounded; without progress it is sent again from where the other end is. Shipping costs one small
-/// record per chunk.
+/// Owned by the shard's lane. Invariant: `onDisk <= writtenThere <= sentEnd` and `next <= sentEnd`. The data in flight
+/// is bounded; without progress it is retransmitted from the follower's position. Shipping costs one small record per
+/// chunk.
 final class ReplicationProgress {
     private static final MemorySegment NOTHING = MemorySegment.ofArray(new byte[0]);
     /// A shipment with less than this part of a chunk is not taken for load.
@@ -117,9 +117,9 @@ final class ReplicationProgress {
         return !confirms && unsent() > parts.config().limits().inSyncLagBytes();
     }
 
-    /// Two shipments under way keep the other end busy: it forces one to its disk while the next one waits
-    /// there. What is written meanwhile goes together, so that both ends have less to do for each message; so
-    /// does what waits for the leader's next force. A chunk's worth goes anyhow.
+    /// Two shipments in flight keep the follower busy: it fsyncs one while the next waits. Records written
+    /// meanwhile are batched, which lowers the cost per message at both ends; so are records that wait for the
+    /// leader's next fsync. A full chunk is always sent.
     private boolean gathers(long nowNanos) {
         boolean isBusy =
                 onDisk < shipmentBeforeEnd || parts.local().isGathered(next.position()) || isHeldBack(nowNanos);

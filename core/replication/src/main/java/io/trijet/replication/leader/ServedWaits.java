@@ -3,11 +3,11 @@ package io.trijet.replication.leader;
 
 import java.util.ArrayDeque;
 
-/// Answers of a leader that wait until every live member serves what they tell of.
+/// Responses of a leader that wait until every live member serves the data that they refer to.
 ///
-/// Owned by the shard's lane. Asked for with the safe end of the moment, which only rises, and with equal
-/// patience: so the oldest is over first. What they tell of is safe and merely not known everywhere yet, so
-/// where too many wait the oldest goes at once.
+/// Owned by the shard's lane. Each wait is for the safe end at its start, which only increases, and all have the same
+/// timeout, so the oldest completes first. The data is already safe and merely not known everywhere yet, so if too many
+/// responses wait, the oldest is released immediately.
 final class ServedWaits {
     static final int MOST = 10_000;
 

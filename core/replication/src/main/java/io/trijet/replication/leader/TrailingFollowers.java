@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 
-/// Chooses the followers that may trail: those whose copies no acknowledgement waits for, as long as the others
-/// make everything safe in time. They get the log in larger and rarer appends, which cost them and the leader less.
+/// Chooses the followers that may trail: those whose replicas no acknowledgement waits for, as long as the others make
+/// everything safe in time. They receive the log in larger and less frequent appends, which cost them and the leader
+/// less.
 ///
 /// Owned by the shard's lane.
 final class TrailingFollowers {
@@ -44,7 +45,7 @@ final class TrailingFollowers {
         if (!isChosen && nowNanos >= cautiousUntil) choose();
     }
 
-    /// A follower came, went or is slow: whoever trailed may be needed now.
+    /// A follower joined, left or is slow: a trailing follower may be needed now.
     void beCautious(long nowNanos) {
         cautiousUntil = nowNanos + CAUTION_NANOS;
         isChosen = false;

@@ -4,8 +4,8 @@ package io.trijet.replication.log;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
-/// Waits, for a bounded time, until what was appended is on the disk and with the replicas that keep up. Owned
-/// by the shard's lane.
+/// Waits, for a bounded time, until everything appended is on disk and on the replicas that keep up. Owned by the
+/// shard's lane.
 public final class AppendDrain {
     private final ReplicatedLog local;
     private final long deadlineNanos;

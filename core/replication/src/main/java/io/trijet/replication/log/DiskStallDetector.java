@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.log;
 
-/// Notices that the disk no longer finishes what was written. Owned by the shard's lane.
+/// Detects a disk that no longer completes writes. Owned by the shard's lane.
 ///
-/// A disk that hangs does not fail: nothing but time tells. Time in which the lane itself slept is not held
-/// against it.
+/// A hung disk returns no error, so only a timeout reveals it. Time during which the lane itself was paused does not
+/// count.
 public final class DiskStallDetector {
     private final long stallNanos;
     private final long heartbeatNanos;
@@ -18,7 +18,7 @@ public final class DiskStallDetector {
         this.heartbeatNanos = heartbeatNanos;
     }
 
-    /// True while written bytes have waited for too long without any of them being forced.
+    /// True while written bytes have waited too long without any of them being fsynced.
     public boolean isStuck(long writtenEnd, long persistedEnd, long nowNanos) {
         boolean moves = persistedEnd >= writtenEnd || persistedEnd != lastPersisted;
         waitedNanos = moves ? 0 : waitedNanos + Math.min(nowNanos - lastLookNanos, 2 * heartbeatNanos);

@@ -4,7 +4,8 @@ package io.trijet.replication.log;
 import io.trijet.environment.Clock;
 import java.util.function.LongConsumer;
 
-/// Times the forces of a log, one at a time, as a message that waits for one sees them. Owned by the shard's lane.
+/// Measures the fsync latency of a log, one sample at a time, as a waiting message experiences it. Owned by the shard's
+/// lane.
 final class ForceTimer {
     private static final long NONE = -1;
 
@@ -18,7 +19,7 @@ final class ForceTimer {
         this.took = took;
     }
 
-    /// The log is written up to `end`, and will be forced. A smaller end than before means that it was cut.
+    /// The log is written up to `end`, and will be fsynced. A smaller end than before means that it was truncated.
     void written(long end, long persistedEnd) {
         if (awaitedEnd != NONE && end >= awaitedEnd && persistedEnd < awaitedEnd) return;
         awaitedEnd = end > persistedEnd ? end : NONE;

@@ -9,15 +9,15 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Group commit: forces the log once for what several passes wrote, where `flush` is `SYNC`.
+/// Group commit: fsyncs the log once for the writes of several passes, if `flush` is `SYNC`.
 ///
-/// A force costs its system calls, block requests and wake-ups whatever it carries. So after one that carried
-/// `GATHER_FROM_BYTES` or more the next begins `gather` after that one began, or once `ENOUGH_BYTES` wait, and
-/// carries what came meanwhile. After a smaller one it begins at once: a few clients that wait for their
-/// answers never wait for others. The idea is PostgreSQL's `commit_delay` with its `commit_siblings`.
+/// An fsync has a fixed cost in system calls, block requests and wake-ups, regardless of its size. So after one that
+/// covered `GATHER_FROM_BYTES` or more, the next starts `gather` after that one started, or as soon as `ENOUGH_BYTES`
+/// are pending, and covers everything written meanwhile. After a smaller one the next starts immediately, so a few
+/// synchronous clients never wait for others. The idea is PostgreSQL's `commit_delay` with its `commit_siblings`.
 ///
-/// Only a leader gathers, for all: it ships what a force carries when that begins, and followers force at once. If
-/// each gathered by itself a message would wait twice.
+/// Only the leader batches, on behalf of all replicas: it ships a batch when its fsync starts, and followers fsync
+/// immediately. If each member batched on its own, a message would wait twice.
 ///
 /// Owned by the shard's lane.
 final class GroupCommit {
@@ -34,10 +34,10 @@ final class GroupCommit {
     private long carried;
     private long beganNanos;
     private boolean isStopped;
-    /// Runs out when the next force begins. Null while none is put off.
+    /// Fires when the next fsync is due. Null while none is deferred.
     private @Nullable Timer timer;
 
-    /// `whenGathered` hears that the time is over and a force has begun that was put off.
+    /// `whenGathered` is notified when the delay has elapsed and a deferred fsync has started.
     GroupCommit(
             Log log, Lane lane, Clock clock, long gatherNanos, Runnable whenGathered, Consumer<IOException> failed) {
         this.whenGathered = whenGathered;
@@ -49,7 +49,7 @@ final class GroupCommit {
         asked = log.end();
     }
 
-    /// A pass wrote something: it is forced now or soon, or with what is put off already.
+    /// A pass wrote something: it is fsynced now or soon, or together with the data that is already deferred.
     void written(boolean leads) throws IOException {
         if (isStopped) return;
         long sinceNanos = clock.nanos() - beganNanos;
@@ -59,7 +59,7 @@ final class GroupCommit {
         else if (timer == null) timer = lane.at(beganNanos + gatherNanos, this::forceGathered);
     }
 
-    /// True if all that is written from `position` on waits for a force that is put off.
+    /// True if everything written from `position` on waits for a deferred fsync.
     boolean isPutOff(long position) {
         return timer != null && position >= asked;
     }
@@ -84,7 +84,7 @@ final class GroupCommit {
         log.persist();
     }
 
-    /// Nothing is forced any more.
+    /// No further fsyncs are started.
     void stop() {
         isStopped = true;
         if (timer != null) timer.cancel();

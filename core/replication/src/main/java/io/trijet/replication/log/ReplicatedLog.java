@@ -31,11 +31,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The replicated log of this member: written once per pass, forced soon after, with its safe end (commit
-/// index, high watermark).
+/// The replicated log of this member: written once per pass, fsynced soon after, with its safe end (commit index, high
+/// watermark).
 ///
-/// Owned by the shard's lane. Everything the listener hears comes through here. Once the disk has failed
-/// nothing happens any more.
+/// Owned by the shard's lane. All notifications to the listener pass through here. After a disk failure it does nothing
+/// more.
 public final class ReplicatedLog {
     private static final Logger logger = LoggerFactory.getLogger(ReplicatedLog.class);
     private static final int SCAN_BYTES = 1 << 20;
@@ -74,7 +74,7 @@ public final class ReplicatedLog {
     private long markedNanos;
     private long forcedNanos;
 
-    /// Listener for what was written and forced at the end of a pass.
+    /// Listener for what was written and fsynced at the end of a pass.
     public interface Pass {
         /// What was appended is in the file: ship it.
         void written() throws IOException;
@@ -133,7 +133,7 @@ public final class ReplicatedLog {
         return Objects.requireNonNull(listener, "not started");
     }
 
-    /// The safe end becomes what a snapshot or a log that begins anew says. Nobody is told.
+    /// Sets the safe end to that of a snapshot or a reset log, without notifying the listener.
     void placeSafeEnd(long position) {
         safeEnd = position;
     }
@@ -213,7 +213,7 @@ public final class ReplicatedLog {
         return config.flush() == FlushMode.SYNC ? log.persistedEnd() : log.writtenEnd();
     }
 
-    /// The log grew: it is written, forced and shipped at the end of this pass.
+    /// The log grew: it is written, fsynced and shipped at the end of this pass.
     public void onAppended() {
         if (isPassDue) return;
         isPassDue = true;
@@ -239,7 +239,7 @@ public final class ReplicatedLog {
         }
     }
 
-    /// True if all from `position` on waits for the next force: it is shipped when that begins.
+    /// True if everything from `position` on waits for the next fsync: it is shipped when that starts.
     public boolean isGathered(long position) {
         return commit.isPutOff(position);
     }
@@ -326,7 +326,7 @@ public final class ReplicatedLog {
     private void judgeDisk(long nowNanos) {
         boolean isStuck = watch.isStuck(log.writtenEnd(), log.persistedEnd(), nowNanos);
         if (isStuck == !trouble.isEmpty()) return;
-        trouble = isStuck ? "the disk does not finish writing" : "";
+        trouble = isStuck ? "the disk is not completing writes" : "";
         if (isStuck) {
             meter.add(ReplicationMetric.DISK_STUCK, 1);
             logger.error(
@@ -354,7 +354,7 @@ public final class ReplicatedLog {
         return messages;
     }
 
-    /// The same without telling the broker, whose state will be replaced.
+    /// The same without notifying the broker, whose state will be replaced.
     public long cutQuietly(long position) throws IOException {
         state.gone();
         log.write();
@@ -393,7 +393,7 @@ public final class ReplicatedLog {
                 next = records.end();
             } catch (CorruptRecordException e) {
                 logger.warn(
-                        "broker={} what is cut is damaged, its messages are not all counted: {}",
+                        "broker={} the truncated tail is damaged, its message count is incomplete: {}",
                         shard,
                         e.getMessage());
                 return messages;
@@ -402,7 +402,7 @@ public final class ReplicatedLog {
         return messages;
     }
 
-    /// Nothing is heard or written any more.
+    /// Stops all further notifications and writes.
     public void close() {
         if (isDead) return;
         isDead = true;
@@ -410,7 +410,7 @@ public final class ReplicatedLog {
         try {
             store.safeEndFile().close();
         } catch (IOException e) {
-            logger.warn("broker={} the safe mark did not close: {}", shard, e.getMessage());
+            logger.warn("broker={} failed to close the safe end file: {}", shard, e.getMessage());
         }
     }
 

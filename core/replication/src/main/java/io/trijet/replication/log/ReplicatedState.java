@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
-/// The broker state that belongs to the replicated log: here, on its way as a leader's snapshot, or missing.
+/// The broker state that belongs to the replicated log: present, in transit as a leader's snapshot, or missing.
 ///
-/// Owned by the shard's lane. It can be had from a checkpoint, or from a log that reaches back to the very
-/// beginning. While it is not here nothing becomes safe through this member.
+/// Owned by the shard's lane. The state can be rebuilt from a checkpoint, or from a log that reaches back to the very
+/// beginning. While it is not present, this member helps to make nothing safe.
 public final class ReplicatedState {
     private final ReplicatedLog owner;
     private final Log log;
@@ -36,7 +36,7 @@ public final class ReplicatedState {
     /// `isAlone`: there is no other member that could send a snapshot.
     void start(boolean isAlone) throws IOException {
         installing.start();
-        // What the mark counted but a power cut took back may become something else once it is written again.
+        // Positions that the mark covered but a power failure lost may be rewritten with different records.
         owner.lowerMark(log.end());
         // Without a state to begin with nothing can be served: a leader has to send one first.
         isHere = !installing.isUnderWay() && isRebuildable(log.end());
@@ -73,7 +73,7 @@ public final class ReplicatedState {
 
     private boolean hasCheckpoint(long position) throws IOException {
         if (log.startPosition() == 0) return true;
-        // Told at the start, and nothing has gone since.
+        // Reported at startup, and nothing has been deleted since.
         var snapshotAt = store.snapshotStateAt();
         if (snapshotAt.isPresent() && position == log.end())
             return snapshotAt.get().position() <= position;
@@ -123,8 +123,8 @@ public final class ReplicatedState {
         return isHere && hasCheckpoint(log.end()) && owner.listener().begun(position);
     }
 
-    /// This member is to have no copy any more: the log is as empty as a new one, which begins at `origin`. Only after
-    /// its directory counts no more.
+    /// Deletes this member's replica: the log becomes as empty as a new one that begins at `origin`. Call only
+    /// after its directory has stopped counting.
     public void giveUp(LogPoint origin) throws IOException {
         installing.adopt(new HardStateStore.Snapshot(origin, origin, MemorySegment.NULL));
     }
@@ -161,7 +161,7 @@ public final class ReplicatedState {
             owner.raiseSafe(known);
         }
 
-        /// A log that begins at the very beginning tells its state itself.
+        /// A log that begins at the very beginning is enough to rebuild its state.
         @Override
         public void losesState() throws IOException {
             isHere = isRebuildable(log.end());

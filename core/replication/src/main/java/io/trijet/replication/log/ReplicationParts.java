@@ -16,9 +16,9 @@ import io.trijet.storage.kept.KeptExchange;
 
 /// Dependencies of the replication of one shard.
 ///
-/// `memory` is a directory of its own, for what a member must never forget (its term and vote). `leaderCounts`
-/// tells a leader whether its node leads too many shards. `level`, `voters` and `sites` are the node's, for all its
-/// shards.
+/// `memory` is a separate directory for what a member must never forget (its term and vote). `leaderCounts` shows a
+/// leader whether its node leads too many shards. `level`, `voters` and `sites` belong to the node and are shared by
+/// all its shards.
 public record ReplicationParts(
         String shard,
         ReplicationConfig config,

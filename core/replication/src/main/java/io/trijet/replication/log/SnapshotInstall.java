@@ -13,11 +13,11 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Installs a snapshot: a leader's checkpoint on its way to become the state of this member's log.
+/// Installs a snapshot: turns a leader's checkpoint into the state of this member's log.
 ///
-/// Owned by the shard's lane. The log goes on, or begins anew, where the leader says; the state that came along
-/// belongs to a later position, and is kept on disk until the log is there, and then until the broker has a
-/// checkpoint of its own that is as young.
+/// Owned by the shard's lane. The log continues, or is reset, at the position that the leader specifies. The
+/// accompanying state belongs to a later position; it is kept on disk until the log reaches that position, and then
+/// until the broker has its own checkpoint that is at least as recent.
 public final class SnapshotInstall {
     private static final Logger logger = LoggerFactory.getLogger(SnapshotInstall.class);
 
@@ -123,7 +123,7 @@ public final class SnapshotInstall {
         if (isOfThisLog) {
             taker.takesState(store.snapshot().orElseThrow());
         } else {
-            logger.warn("broker={} state={} void=\"the log went on differently\"", shard, stateAt);
+            logger.warn("broker={} state={} void=\"the log diverged\"", shard, stateAt);
             store.clearSnapshot();
             taker.losesState();
         }

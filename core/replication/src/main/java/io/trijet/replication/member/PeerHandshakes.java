@@ -23,11 +23,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/// The handshakes with the other members: what this member says of itself, and what they last said. Owned by
+/// The handshakes with the other members: what this member reports about itself, and what they last reported. Owned by
 /// the shard's lane.
 ///
-/// Nonces rise from a random start, so that an answer to a hello of an earlier life, from before a disk was
-/// wiped, counts for nothing.
+/// Nonces increase from a random start, so that a response to a hello from an earlier incarnation, before a disk was
+/// wiped, is ignored.
 public final class PeerHandshakes {
     private final Membership membership;
     private final HardStateStore store;
@@ -39,7 +39,7 @@ public final class PeerHandshakes {
     private final long firstNonce;
     private long lastNonce;
 
-    /// State of this member that handshakes tell the others.
+    /// The state of this member that handshakes report to the others.
     public interface Self {
         /// This member's promises count: it has forgotten nothing and its log and state are whole.
         boolean confirms();
@@ -71,7 +71,7 @@ public final class PeerHandshakes {
         return Collections.unmodifiableSequencedMap(heard);
     }
 
-    /// Where the log of this term's leader began when it was last heard.
+    /// The start of the log of this term's leader, as of its last hello.
     public Optional<LogPoint> leadersStart() {
         long term = store.remembered().term();
         return heard.values().stream()
@@ -136,8 +136,8 @@ public final class PeerHandshakes {
             store.save(remembered.withLossy(hello.state().lossy()));
     }
 
-    /// What was lost here has to be here again, too: else the copy that a promotion relies on might be this
-    /// one.
+    /// Data that was lost here must be restored here first: otherwise the replica that a promotion relies on might
+    /// be this one.
     public void confirmIfAllAnswered() throws IOException {
         if (store.remembered().isConfirmed() || !unanswered().isEmpty()) return;
         if (local.progress() >= furthestSafeEnd()) store.save(store.remembered().confirmed());
@@ -151,7 +151,7 @@ public final class PeerHandshakes {
                 .orElse(0);
     }
 
-    /// Who must still be heard before this member may count; nobody if it counts.
+    /// The members that must still respond before this member counts; empty if it counts.
     public List<NodeId> missing() {
         if (store.remembered().isConfirmed()) return List.of();
         var unanswered = unanswered();

@@ -3,8 +3,7 @@ package io.trijet.replication.member;
 
 import java.util.OptionalLong;
 
-/// The send times of the latest handshakes, by their nonces: an answer shows that its sender was there after
-/// that.
+/// The send times of the latest handshakes, by nonce: a response proves that its sender was alive after that time.
 public final class PendingProbes {
     private static final int KEPT = 256;
 

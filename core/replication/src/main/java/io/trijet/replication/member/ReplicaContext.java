@@ -6,7 +6,7 @@ import io.trijet.replication.wire.MemberMessage;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
-/// Services of a member for the role that it is in. On the shard's lane.
+/// The services that a member provides to its current role. On the shard's lane.
 public interface ReplicaContext {
     /// Asks another member how it stands. Its answer carries the nonce that is returned.
     long greet(NodeId to);
@@ -25,12 +25,13 @@ public interface ReplicaContext {
         return true;
     }
 
-    /// As leader: whether the member can delete its copy of the log. Nobody needs it, and that is safe.
+    /// As leader: whether the member can delete its replica, because it is no longer needed and that decision is
+    /// safe.
     default boolean canGiveUp(NodeId member) {
         return false;
     }
 
-    /// The leader says that this member is to have no copy.
+    /// The leader instructs this member to delete its replica.
     default void giveUpCopy() throws IOException {}
 
     /// False once the failure detector says that the member is DOWN.

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The role that a member has now, and how it gets another one. Owned by the shard's lane.
+/// The current role of a member, and the transitions between roles. Owned by the shard's lane.
 final class CurrentRole {
     private static final Logger logger = LoggerFactory.getLogger(CurrentRole.class);
 
@@ -88,7 +88,7 @@ final class CurrentRole {
         before.end(why);
     }
 
-    /// Tells the broker who leads, if that is news.
+    /// Notifies the broker of the leader, if that has changed.
     void tell(Leadership leadership) {
         if (leadership.equals(told)) return;
         told = leadership;

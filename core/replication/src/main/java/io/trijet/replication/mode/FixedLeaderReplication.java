@@ -27,17 +27,16 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Replication in `async` and `sync`: the leader is configured, or promoted by an operator; nobody votes.
+/// Replication in `async` and `sync`: the leader is configured, or promoted by an operator; there are no elections.
 ///
-/// Owned by the shard's lane. This class knows who is heard in which term and changes the role; the roles do
-/// the rest. A term is opened, never resumed: it is on the disk before anyone is told, and nothing of an older
-/// one counts.
+/// Owned by the shard's lane. This class decides whose messages are accepted in which term and changes the role; the
+/// roles do the rest. A term is opened, never resumed: it is on disk before it is announced, and messages of older
+/// terms are ignored.
 final class FixedLeaderReplication extends ReplicatedMember implements TermTakeover.Opener {
     private static final Logger logger = LoggerFactory.getLogger(FixedLeaderReplication.class);
 
     private static final String ONLY_COPY_DAMAGED =
-            "a part of its log that the other nodes need, and never had, is damaged: they cannot go on. Make one of them"
-                    + " the leader with 'trijet promote NODE', which gives up only what no other node has";
+            "a part of its log that the other nodes need and never received is damaged, so they" + " cannot catch up. Make one of them the leader with 'trijet promote NODE', which" + " discards only data that no other node has";
 
     private final Log log;
     private boolean hasToldDamage;
@@ -77,7 +76,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         var remembered = store.remembered().withOpened(term);
         store.save(isLossAccepted ? remembered.withLossy(term) : remembered);
         var rule = mode == ReplicationMode.SYNC ? new CommitRule.Copied(1) : new CommitRule.Local();
-        current.lead(current.openTerm(term, rule, "this member leads"));
+        current.lead(current.openTerm(term, rule, "this member is the leader"));
     }
 
     @Override
@@ -124,7 +123,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
         else meter.add(ReplicationMetric.MALFORMED, 1);
     }
 
-    /// Only whoever opened a term feeds in it before this member has heard of it.
+    /// Only the member that opened a term sends its log in that term before this member knows of it.
     private boolean isFromOpener(NodeId from, MemberMessage message) {
         boolean isFeeding = message instanceof MemberMessage.ToFollower;
         return isFeeding && TermNumbers.opener(message.term()) == membership.numberOf(from);
@@ -157,20 +156,16 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
     private String whyNotPromote(boolean acceptDataLoss) {
         if (isEnded() || isDraining()) return membership.self() + " is ending";
         if (role() instanceof TermTakeover opening && opening.cause() != Cause.RESTART)
-            return "a promotion is under way";
-        if (!local.state().isHere()) return "this node's state is not here yet: promote another one";
-        if (!local.isWhole()) return "this node's log is damaged and not repaired yet: promote another one";
+            return "a promotion is already in progress";
+        if (!local.state().isHere()) return "this node has not received its broker state yet: promote another node";
+        if (!local.isWhole()) return "this node's log is damaged and not repaired yet: promote another node";
         if (!store.remembered().isConfirmed() && !acceptDataLoss)
-            return "this node's disk was replaced, or is an older copy, and it does not have yet what the others know:"
-                    + " promote another one, or start the missing ones. Only if they are lost for good: --accept-data-loss"
-                    + " gives up what this node lacks";
+            return "this node's disk was replaced or rolled back, and it has not caught up with the other" + " nodes yet: promote another node, or start the missing ones. Only if they are" + " permanently lost: --accept-data-loss discards what this node lacks";
         var unsure = membership.others().stream()
                 .filter(member -> !rollback.isCompared(member))
                 .toList();
         if (!unsure.isEmpty() && !acceptDataLoss)
-            return "this node has yet to hear from " + unsure
-                    + " whether its disk has forgotten something: promote again in a moment. Only if they are lost for"
-                    + " good: --accept-data-loss gives up what this node lacks";
+            return "this node is waiting for " + unsure + " to confirm that its disk has not lost data: retry the promotion in a moment. Only if" + " they are permanently lost: --accept-data-loss discards what this node lacks";
         return "";
     }
 

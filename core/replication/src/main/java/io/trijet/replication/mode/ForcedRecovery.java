@@ -33,12 +33,12 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out forced recoveries (`raft`): founds a generation when an operator asks for it, and joins one that another
+/// Performs forced recoveries (`raft`): founds a generation when an operator requests it, and joins one that another
 /// member has founded. Owned by the shard's lane.
 ///
-/// The generation is on the disk first, and the term last. A start that finds a term below its generation's does again
-/// what lies between the two. Every member takes a new directory id, so that only the founder counts until the others
-/// are admitted like replaced disks.
+/// The generation is persisted first, and the term last. A start that finds a term below its generation's repeats the
+/// steps in between. Every member takes a new directory id, so that only the founder counts until the others are
+/// admitted like replaced disks.
 final class ForcedRecovery {
     private static final Logger logger = LoggerFactory.getLogger(ForcedRecovery.class);
 
@@ -147,7 +147,7 @@ final class ForcedRecovery {
         boolean hasMore =
                 local.safeEnd() > fork || (told.checkNanos() > 0 && local.log().end() > fork);
         logger.warn(
-                "broker={} joins the forced recovery that {} tells of generation={} fork={} end={} safeEnd={} node={}",
+                "broker={} joining the forced recovery reported by {} generation={} fork={} end={}" + " safeEnd={} node={}",
                 member.shard,
                 from,
                 newer.number(),
@@ -210,9 +210,9 @@ final class ForcedRecovery {
         else survey.ask(answers -> outcome.accept(decide(wish, answers)));
     }
 
-    /// A new data directory has not heard the cluster's feature level.
+    /// A new data directory has not received the cluster's feature level.
     private Optional<String> refusal() {
-        if (survey.isBusy()) return Optional.of("another recovery is being considered: try again");
+        if (survey.isBusy()) return Optional.of("another recovery request is being evaluated: try again");
         return level.refusal(FeatureLevel.RECOVERY, "forced recoveries")
                 .map(why -> local.log().end() > 0
                         ? why

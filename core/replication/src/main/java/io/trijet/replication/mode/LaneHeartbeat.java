@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
-/// A member's heartbeat on its shard's lane, which also tells whether the lane lags.
+/// A member's heartbeat on its shard's lane, which also detects whether the lane lags.
 final class LaneHeartbeat {
     private final MemberParts parts;
     private final FailureDetector detector;
@@ -18,7 +18,7 @@ final class LaneHeartbeat {
     private boolean wasLate;
     private boolean isLagging;
 
-    /// `onBeat` is told the time, until the member has ended.
+    /// `onBeat` is called with the current time, until the member has stopped.
     LaneHeartbeat(MemberParts parts, FailureDetector detector, BooleanSupplier isEnded, LongConsumer onBeat) {
         this.parts = parts;
         this.detector = detector;
@@ -51,6 +51,6 @@ final class LaneHeartbeat {
         boolean isLate = lateNanos >= parts.config().pace().stall().toNanos();
         isLagging = isLate && wasLate;
         wasLate = isLate;
-        detector.report(parts.shard() + " lane", isLagging ? Optional.of("its lane lags") : Optional.empty());
+        detector.report(parts.shard() + " lane", isLagging ? Optional.of("its lane is lagging") : Optional.empty());
     }
 }

@@ -17,17 +17,17 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides when a leader hands its lead to another member, and to whom, and begins that (`raft`).
+/// Decides when and to which member a leader transfers leadership, and starts the transfer (`raft`).
 ///
-/// Owned by the shard's lane. One handover is under way at a time; the core of consensus carries it out.
+/// Owned by the shard's lane. One transfer is in progress at a time; the consensus core performs it.
 final class LeadHandover {
     private static final Logger logger = LoggerFactory.getLogger(LeadHandover.class);
 
     /// Between two tries of a leader that does not vote any more.
     private static final long LEAVE_PAUSE_NANOS = 1_000_000_000L;
 
-    /// Reasons to hand over that nobody asked for, the most urgent first. `successor` names one if this member does
-    /// not vote any more.
+    /// The reasons for an automatic transfer, most urgent first. `successor` names a target if this member is no
+    /// longer a voter.
     record Policies(
             Function<LeaderRole, Optional<NodeId>> successor,
             PreferredLeaderPolicy preferred,
@@ -55,25 +55,25 @@ final class LeadHandover {
         membership = member.membership;
     }
 
-    /// True unless the lead is being handed over, or the process is about to end.
+    /// True unless leadership is being transferred, or the process is about to stop.
     boolean isStaying() {
         return !transfers.isUnderWay() && !isLeaving;
     }
 
-    /// Begins a handover if one is due.
+    /// Starts a transfer if one is due.
     void tend(LeaderRole leading, long nowNanos) {
         if (!isStaying()) return;
         long lastNanos = transfers.lastNanos();
         var successor = policies.successor.apply(leading);
         if (successor.isPresent()) {
             boolean isPaused = lastNanos != Long.MIN_VALUE && nowNanos - lastNanos < LEAVE_PAUSE_NANOS;
-            if (!isPaused) handOver(successor.get(), membership.self() + " does not vote any more");
+            if (!isPaused) handOver(successor.get(), membership.self() + " is no longer a voter");
             return;
         }
         boolean isCalm = raft.isCalm();
         var preferred = policies.preferred;
         if (isCalm && preferred.isDue(leading, member.local.log().end(), lastNanos, nowNanos))
-            handOver(preferred.preferred(), preferred.preferred() + " is preferred to lead it");
+            handOver(preferred.preferred(), preferred.preferred() + " is the preferred leader");
         else
             policies.balancer
                     .due(leading, isCalm, lastNanos, nowNanos)
@@ -112,24 +112,24 @@ final class LeadHandover {
 
     private String whyNot(NodeId to) {
         if (member.isEnded() || member.isDraining()) return membership.self() + " is ending";
-        if (membership.numberOf(to) < 0) return to + " is no member; members are " + membership.members();
-        if (member.detector.yields(to)) return to + " is to lead nothing: " + member.detector.whyYields(to);
+        if (membership.numberOf(to) < 0) return to + " is not a member; the members are " + membership.members();
+        if (member.detector.yields(to)) return to + " is yielding all leadership: " + member.detector.whyYields(to);
         if (!raft.isLeader())
-            return membership.self() + " does not lead "
-                    + raft.leader().map(leader -> "but " + leader + " does").orElse("and knows no leader");
+            return membership.self() + " is not the leader "
+                    + raft.leader().map(leader -> "but " + leader + " does").orElse("and knows of no leader");
         return transfers
                 .to()
-                .map(other -> "it is just being handed over to " + other + ": ask again once that is done")
+                .map(other -> "a leadership transfer to " + other + " is in progress: retry when it has finished")
                 .orElse("");
     }
 
-    /// The process is about to end. `then` runs once the lead is handed over, or cannot be.
+    /// The process is about to stop. `then` runs once leadership has been transferred, or cannot be.
     void leave(Runnable then) {
         if (isLeaving) throw new IllegalStateException("drained twice");
         isLeaving = true;
         var heir = member.role() instanceof LeaderRole leading ? heir(leading) : Optional.<NodeId>empty();
         if (heir.isEmpty()) then.run();
-        else transfer(heir.get(), membership.self() + " is to lead nothing", _ -> then.run());
+        else transfer(heir.get(), membership.self() + " is yielding all leadership", _ -> then.run());
     }
 
     /// Who has most of the log among those that count.

@@ -35,12 +35,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Drives the core of consensus (`raft`): tells it what happens, carries out what it decides, and wakes it at its
-/// deadline.
+/// Drives the consensus core (`raft`): feeds it events, executes its decisions, and wakes it at its deadline.
 ///
-/// Owned by the shard's lane. The core returns its decisions as a list of `Effect`; `carryOut` says what each means
-/// here. They are carried out in order: an effect that causes another event is finished before that event's
-/// effects begin.
+/// Owned by the shard's lane. The core returns its decisions as a list of `Effect`, which `carryOut` executes in order:
+/// an effect that causes another event is finished before that event's effects begin.
 final class RaftDriver {
     private static final Logger logger = LoggerFactory.getLogger(RaftDriver.class);
 
@@ -247,11 +245,11 @@ final class RaftDriver {
             admission.forget();
             member.current.follow(term, leader, why);
         }
-        // Nobody appends any more: only now may those hear who waited for a transfer.
+        // Appends have stopped: only now may the callers that waited for a transfer be notified.
         transfers.stoodDown(leader, term);
     }
 
-    /// A majority has more of the log: the safe end follows, and with it whoever waits for an acknowledgement.
+    /// A majority has more of the log: advances the safe end, which releases the acknowledgements that wait for it.
     private void commit() throws IOException {
         if (!(member.role() instanceof LeaderRole leading)) return;
         leading.progressed();

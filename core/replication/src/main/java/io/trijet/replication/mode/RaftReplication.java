@@ -55,11 +55,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Replication in `raft`: the leader is elected, and safe is what a majority has.
+/// Replication in `raft`: the leader is elected, and a record is safe once a majority has it.
 ///
-/// Owned by the shard's lane. Messages come in here and go to the role of the moment, which moves the bytes the same
-/// way as in every mode, and to the core of consensus, whose decisions `RaftDriver` carries out. Term, sender
-/// and shard are checked on every message.
+/// Owned by the shard's lane. Incoming messages are dispatched to the current role, which moves the bytes in the same
+/// way as in every mode, and to the consensus core, whose decisions `RaftDriver` executes. Term, sender and shard are
+/// checked on every message.
 final class RaftReplication extends ReplicatedMember {
     private static final Logger logger = LoggerFactory.getLogger(RaftReplication.class);
 
@@ -106,8 +106,7 @@ final class RaftReplication extends ReplicatedMember {
 
     private void checkTerm(long ofLog, long remembered) throws IOException {
         if (ofLog <= remembered) return;
-        throw new IOException(shard + ": the log has records of term " + ofLog + ", but the saved vote is of" + " term "
-                + remembered + ": it was lost or is an old copy. " + DataDirectory.REPLACEMENT);
+        throw new IOException(shard + ": the log has records of term " + ofLog + ", but the saved vote has term " + remembered + ": the vote was lost or is stale. " + DataDirectory.REPLACEMENT);
     }
 
     // ---- In time
@@ -125,7 +124,7 @@ final class RaftReplication extends ReplicatedMember {
     private void tendToShard(LeaderRole leading, long now) throws IOException {
         for (var member : membership.others()) {
             var replicator = leading.replicator(member);
-            // One that was admitted may not have heard of it, and counts for nothing until then.
+            // An admitted member may not know of its admission yet, and does not count until it does.
             boolean isUnaware = admission.isTrusted(member) && !replicator.confirms();
             if (!replicator.isStreaming() || isUnaware) greet(member);
         }
@@ -147,7 +146,7 @@ final class RaftReplication extends ReplicatedMember {
     @Override
     public void giveUpCopy() throws IOException {
         if (log.end() == 0 || isDraining() || !local.keepUnshared()) return;
-        logger.info("broker={} gives up its copy of {} bytes node={}", shard, log.end(), membership.self());
+        logger.info("broker={} deleting its replica of {} bytes node={}", shard, log.end(), membership.self());
         meter.add(ReplicationMetric.COPIES_GIVEN_UP, 1);
         rollback.beginAnew();
         olderCopy();
@@ -167,8 +166,8 @@ final class RaftReplication extends ReplicatedMember {
 
     // ---- What the others say
 
-    /// A new term is on the disk before this member does anything in it. Without room for that it is not heard
-    /// of.
+    /// A new term must be on disk before this member does anything in it. If there is no space for that, the
+    /// message is ignored.
     private boolean isUnheard(MemberMessage message) throws IOException {
         return message.term() > raft.term() && !store.canSave();
     }
@@ -203,13 +202,13 @@ final class RaftReplication extends ReplicatedMember {
     @Override
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
         outcome.accept(new PromoteOutcome.Refused(
-                "mode raft elects its leader by itself: use 'trijet leader transfer' to choose another one"));
+                "mode raft elects its leader automatically: use 'trijet leader transfer' to choose" + " another one"));
     }
 
     @Override
     public void recover(RecoveryWish wish, Consumer<RecoveryOutcome> outcome) {
         assert lane.isCurrent() : "recover outside of the lane";
-        if (isEnded() || isDraining()) outcome.accept(RecoveryOutcome.refused("the node is stopping", 0));
+        if (isEnded() || isDraining()) outcome.accept(RecoveryOutcome.refused("the node is shutting down", 0));
         else attempt(() -> recovery.recover(wish, outcome));
     }
 
@@ -221,7 +220,7 @@ final class RaftReplication extends ReplicatedMember {
     @Override
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
         assert lane.isCurrent() : "transfer outside of the lane";
-        handover.transfer(to, "it was asked to", outcome);
+        handover.transfer(to, "a transfer was requested", outcome);
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
-/// Says for an operator what a verdict on a forced recovery means. On the shard's lane; keeps nothing.
+/// Explains a forced recovery verdict to an operator. On the shard's lane; stateless.
 record RecoveryPlanner(
         RaftReplication member, SortedMap<NodeId, RecoveryRule.Survivor> answers, Set<NodeId> rivals, long generation) {
     RecoveryOutcome plan(RecoveryRule.Verdict verdict) {
@@ -21,21 +21,21 @@ record RecoveryPlanner(
                 .toList();
         return switch (verdict) {
             case RecoveryRule.Verdict.Needless() ->
-                without(RecoveryOutcome.Verdict.NEEDLESS, "it has a leader, or a majority answers");
+                without(RecoveryOutcome.Verdict.NEEDLESS, "it has a leader, or a majority is responding");
             case RecoveryRule.Verdict _
             when !silent.isEmpty() ->
                 without(
                         RecoveryOutcome.Verdict.REFUSED,
-                        silent.getFirst() + " runs, and did not say how it stands: try again, or stop it");
+                        silent.getFirst() + " is running but did not report its state: try again, or stop it");
             case RecoveryRule.Verdict.NoLog() ->
                 without(
                         RecoveryOutcome.Verdict.REFUSED,
-                        "no node that answers has an undamaged replica: start one that has, or restore a backup");
+                        "no responding node has an undamaged replica: start a node that has one, or restore a" + " backup");
             case RecoveryRule.Verdict.Possible(int number, boolean mayLose) -> {
                 var founder = member.membership.member(number).orElseThrow();
                 var why = mayLose
-                        ? "the other replicas can acknowledge messages without " + founder + ", which it may lack"
-                        : founder + " has every acknowledged message, as far as the nodes that answer can know";
+                        ? "the other replicas can acknowledge messages without " + founder + ", so it may lack some"
+                        : founder + " has every acknowledged message, as far as the responding nodes can determine";
                 yield new RecoveryOutcome(
                         RecoveryOutcome.Verdict.POSSIBLE, why, Optional.of(founder), mayLose, generation, replicas());
             }

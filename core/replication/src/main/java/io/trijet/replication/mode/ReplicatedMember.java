@@ -56,11 +56,11 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One member of a replicated shard, as it is in `async`, `sync` and `raft`: its log, its role of the moment, its
-/// heartbeat, the messages of the others, and how it ends.
+/// One member of a replicated shard, with what is common to `async`, `sync` and `raft`: its log, its current role, its
+/// heartbeat, the messages from other members, and shutdown.
 ///
-/// Owned by the shard's lane. Each mode extends it, and decides who leads, in which term, and who counts. What a
-/// mode adds to something common has a name that begins with `on`.
+/// Owned by the shard's lane. Each mode extends it, and decides on the leader, the term, and which members count. The
+/// hooks for a mode have names that begin with `on`.
 abstract class ReplicatedMember
         implements Replication, ReplicaContext, MemberChannel.Receiver, PeerHandshakes.Self, RollbackDetector.Found {
     private static final Logger logger = LoggerFactory.getLogger(ReplicatedMember.class);
@@ -116,7 +116,7 @@ abstract class ReplicatedMember
 
     // ---- What each mode decides
 
-    /// The log is open and the others are heard from now on.
+    /// The log is open, and messages from other members are received from now on.
     abstract void onStart() throws IOException;
 
     /// With every heartbeat, before the role's.
@@ -128,7 +128,8 @@ abstract class ReplicatedMember
     /// A message of elections, of promotions, or of replication in a term.
     abstract void onMessage(NodeId from, MemberMessage message) throws IOException;
 
-    /// This directory was found to be an older copy of itself: what it promised since is forgotten.
+    /// This directory was found to be an older copy of itself: it has forgotten the promises made since the copy
+    /// was taken.
     void onOlderCopy() throws IOException {}
 
     /// Another member says who votes.
@@ -143,7 +144,7 @@ abstract class ReplicatedMember
     /// This member was asked how it stands: its answer will carry the nonce.
     void onGreeted(long nonce) {}
 
-    /// What is written and on the disk here moved; before the role hears of it.
+    /// The local written or on-disk position advanced. Called before the role is notified.
     void onProgress() throws IOException {}
 
     @Override
@@ -153,7 +154,7 @@ abstract class ReplicatedMember
 
     @Override
     public void start(Listener listener) {
-        assert lane.isCurrent() : "start on the group's lane";
+        assert lane.isCurrent() : "start outside of the shard's lane";
         try {
             local.start(listener, new RolePass());
             channel.open(this);
@@ -294,7 +295,7 @@ abstract class ReplicatedMember
 
     /// Only where members are elected.
     void onFounded(SortedMap<Integer, String> founders) throws IOException {
-        throw new IllegalStateException("mode " + mode + " has the broker names that it was formed with: " + founders);
+        throw new IllegalStateException("mode " + mode + " cannot add broker names after the cluster is created: " + founders);
     }
 
     // ---- What the roles ask
@@ -397,7 +398,7 @@ abstract class ReplicatedMember
             // One that was removed may never come again.
             if (!isHeard && !votingMembers().now().contains(other)) continue;
             if (!isHeard) lacking.add(other + " is not connected");
-            else if (version < level) lacking.add(other + " runs a version that knows feature level " + version);
+            else if (version < level) lacking.add(other + " runs a version that supports only feature level " + version);
         }
         return lacking;
     }
@@ -438,7 +439,7 @@ abstract class ReplicatedMember
                 .view(role(), leadership(), roleName, handshakes.heard(), trouble(), votingMembers());
     }
 
-    /// Whose votes and copies count.
+    /// The members whose votes and replicas count.
     ReplicationView.VotersView votingMembers() {
         return new ReplicationView.VotersView(Set.copyOf(membership.members()), Set.of());
     }

@@ -30,15 +30,14 @@ public final class ReplicationFactory {
         };
     }
 
-    /// What the data directory of a member is called, which has another name than `formatted` once it was found to
-    /// be an older copy. `memory` as in `Parts`.
+    /// The id of a member's data directory, which differs from `formatted` once the directory was found to be an
+    /// older copy. `memory` as in `Parts`.
     public static String directoryId(Disk memory, String formatted) throws IOException {
         return RunHistory.directoryIdIn(memory).orElse(formatted);
     }
 
-    /// Lets a member that does not run count again at its next start, although its directory is an older copy
-    /// and may have forgotten what it confirmed. `memory` as in `Parts`. False if it has never run in this
-    /// version.
+    /// Lets a stopped member count again at its next start, although its directory is an older copy and may have
+    /// lost data that it acknowledged. `memory` as in `Parts`. False if it has never run in this version.
     public static boolean acceptLoss(Disk memory) throws IOException {
         return RunHistory.acceptLoss(memory);
     }
@@ -58,8 +57,7 @@ public final class ReplicationFactory {
             case RAFT -> members <= VotingConfiguration.MAX_NUMBERS;
         };
         if (!fits)
-            throw new IllegalArgumentException("mode " + mode + " with " + members
-                    + " members: single has one, sync needs a replica to wait for, raft" + " has at most "
+            throw new IllegalArgumentException("mode " + mode + " does not support " + members + " members: single has exactly one, sync needs a replica to wait for, and raft allows at" + " most "
                     + VotingConfiguration.MAX_NUMBERS);
     }
 }

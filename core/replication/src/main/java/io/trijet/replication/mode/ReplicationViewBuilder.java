@@ -21,8 +21,7 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// Builds the picture of a shard's replication for people, metrics and tests. On the shard's lane; keeps
-/// nothing.
+/// Builds the view of a shard's replication for operators, metrics and tests. On the shard's lane; stateless.
 record ReplicationViewBuilder(
         String shard,
         ReplicationMode mode,

@@ -30,10 +30,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
-/// Replication in `single`: one member, which leads. Safe is what is on its own disk.
+/// Replication in `single`: one member, which is the leader. A record is safe once it is on that member's disk.
 ///
-/// Owned by the shard's lane. It opens a term at each start all the same, so that a log can say which run wrote
-/// what.
+/// Owned by the shard's lane. It still opens a new term at each start, so that the log shows which run wrote each
+/// record.
 final class StandaloneReplication implements Replication {
     private final String shard;
     private final Membership membership;
@@ -63,7 +63,7 @@ final class StandaloneReplication implements Replication {
 
     @Override
     public void start(Listener listener) {
-        assert lane.isCurrent() : "start on the group's lane";
+        assert lane.isCurrent() : "start outside of the shard's lane";
         try {
             local.start(listener, new Commit());
             var remembered = store.remembered();
@@ -128,12 +128,12 @@ final class StandaloneReplication implements Replication {
 
     @Override
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
-        outcome.accept(new PromoteOutcome.Refused("mode single has one node, and it leads"));
+        outcome.accept(new PromoteOutcome.Refused("mode single has only one node, which is already the leader"));
     }
 
     @Override
     public void transfer(NodeId to, Consumer<TransferOutcome> outcome) {
-        outcome.accept(new TransferOutcome.Refused("mode single has one node, and it leads"));
+        outcome.accept(new TransferOutcome.Refused("mode single has only one node, which is already the leader"));
     }
 
     @Override

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The ways to replicate, one class each: `StandaloneReplication` (`single`),
-/// `FixedLeaderReplication` (`async`, `sync`) and `RaftReplication` (`raft`). Start with `ReplicationFactory`.
-/// These classes assemble the other packages, none of which imports this one.
+/// The replication modes, one class each: `StandaloneReplication` (`single`), `FixedLeaderReplication` (`async`,
+/// `sync`) and `RaftReplication` (`raft`). Start with `ReplicationFactory`. These classes assemble the other packages,
+/// none of which imports this one.
 @NullMarked
 package io.trijet.replication.mode;
 

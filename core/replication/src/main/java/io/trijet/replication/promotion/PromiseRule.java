@@ -3,7 +3,7 @@ package io.trijet.replication.promotion;
 
 import io.trijet.replication.wire.MemberMessage;
 
-/// Decides which member is promised that nothing older than its term is acknowledged any more. Pure.
+/// Decides whether to promise a member that nothing older than its term will be acknowledged any more. Pure.
 public final class PromiseRule {
     private PromiseRule() {}
 

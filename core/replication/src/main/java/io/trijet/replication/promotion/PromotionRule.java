@@ -7,11 +7,11 @@ import java.util.List;
 
 /// Decides whether a member may open a term now. Pure.
 ///
-/// In `sync` an acknowledged message is on its leader and on one replica at least. With one member missing at
-/// most, and every other one bound by its promise to acknowledge nothing older, one of the copies is here. With
-/// the leader of the highest known term here, and one more, everything it acknowledged is here and nobody can
-/// have opened a higher term without them: two would have been missing there. The leader alone cannot know
-/// that: the others may have gone on without it.
+/// In `sync` an acknowledged message is on its leader and on at least one replica. If at most one member is missing,
+/// and every other has promised to acknowledge nothing older, one of those copies is reachable. If the leader of the
+/// highest known term is present, plus one more member, everything that it acknowledged is reachable, and no member can
+/// have opened a higher term without them, because two members would have been missing. The leader alone cannot know
+/// that: the others may have continued without it.
 public final class PromotionRule {
     private PromotionRule() {}
 
@@ -57,9 +57,7 @@ public final class PromotionRule {
         if (isComplete) return new Decision.Go(false, false);
         if (facts.mode() != ReplicationMode.SYNC) return new Decision.Go(true, false);
         if (facts.cause() == Cause.OPERATOR_ACCEPTING_LOSS) return new Decision.Go(true, true);
-        return new Decision.Refuse("no answer from " + names(facts.missing())
-                + ": acknowledged messages that only they have would be lost. Start one of them and promote again."
-                + " Only if they are lost for good: --accept-data-loss gives up what only they have");
+        return new Decision.Refuse("no response from " + names(facts.missing()) + ": acknowledged messages that only they have would be lost. Start one of them and" + " promote again. Only if they are permanently lost: --accept-data-loss discards what" + " only they have");
     }
 
     private static String names(List<NodeId> nodes) {

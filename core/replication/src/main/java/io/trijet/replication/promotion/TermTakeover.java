@@ -34,12 +34,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The role of a member that is about to open a term (`async`, `sync`): asks all how they stand, has them
-/// promise to acknowledge nothing older, then fetches the tail it misses, and only then leads.
+/// The role of a member that is about to open a term (`async`, `sync`): queries the state of all members, obtains their
+/// promise to acknowledge nothing older, fetches the tail that it lacks, and only then becomes the leader.
 ///
-/// Owned by the shard's lane. A restarted leader goes on asking until everybody agrees; an operator's promotion
-/// ends within a bounded time, and what it was told says how. Nothing has changed if it is refused after the
-/// first round.
+/// Owned by the shard's lane. A restarted leader retries until all members agree; an operator's promotion ends within a
+/// bounded time, and its outcome is reported. If it is rejected after the first round, nothing has changed.
 public final class TermTakeover implements ReplicaRole {
     private static final Logger logger = LoggerFactory.getLogger(TermTakeover.class);
     private static final int MAX_ROUNDS = 5;
@@ -60,7 +59,7 @@ public final class TermTakeover implements ReplicaRole {
         /// This member opens `term` and leads.
         void lead(long term, boolean isLossAccepted) throws IOException;
 
-        /// This member gives up trying: it waits for whoever opens a term from now on.
+        /// This member abandons the attempt and waits for another member to open a term.
         void follow() throws IOException;
     }
 
@@ -75,7 +74,7 @@ public final class TermTakeover implements ReplicaRole {
     private record Fetching(Donate request, LogPoint goal, AppendReceiver receiver, Decision.Go go, Moved moved)
             implements Phase {}
 
-    /// It leads, or was told why not.
+    /// This member is the leader, or has learned why it cannot be.
     private record Done() implements Phase {}
 
     /// Last growth of the tail: its new end, and the time.
@@ -173,7 +172,7 @@ public final class TermTakeover implements ReplicaRole {
     private void ask(long from) throws IOException {
         rounds++;
         if (rounds > MAX_ROUNDS) {
-            giveUp("other members keep knowing higher terms, now " + from);
+            giveUp("other members keep reporting higher terms, most recently " + from);
             return;
         }
         long term = TermNumbers.next(from, membership.numberOf(membership.self()));
@@ -192,7 +191,7 @@ public final class TermTakeover implements ReplicaRole {
             answers.put(from, answer);
             judgeAnswers();
         } else if (cause == Cause.RESTART) {
-            // Somebody knows more than this leader did: it waits for whoever leads now.
+            // Another member has newer state than this leader had: wait for the current leader.
             opener.follow();
         } else {
             ask(Math.max(answer.known(), ask.term()));
@@ -242,7 +241,7 @@ public final class TermTakeover implements ReplicaRole {
         }
         if (donor.isEmpty()) {
             if (hasState) lead(term, go);
-            else standAside("this node's state is not here yet: promote another one");
+            else standAside("this node has not received its broker state yet: promote another node");
             return;
         }
         logger.info("broker={} opening={} tail={} from={} here={}", parts.shard(), term, best, donor.get(), log.end());
@@ -269,7 +268,7 @@ public final class TermTakeover implements ReplicaRole {
             moved.nanos = now;
         }
         boolean isStuck = now - moved.nanos >= parts.config().pace().promotion().toNanos();
-        if (isStuck) giveUp("the tail that only " + receiver.from() + " has does not come: promote again");
+        if (isStuck) giveUp("fetching the log tail that only " + receiver.from() + " has made no progress: promote again");
     }
 
     private void lead(long term, Decision.Go go) throws IOException {
@@ -293,7 +292,7 @@ public final class TermTakeover implements ReplicaRole {
         giveUp(why);
     }
 
-    /// An operator is told why not; a restarted leader begins again.
+    /// Reports the reason to the operator; a restarted leader starts over instead.
     private void giveUp(String why) throws IOException {
         if (cause == Cause.RESTART) {
             rounds = 0;

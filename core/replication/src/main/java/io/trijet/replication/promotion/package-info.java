@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Promotions in `async` and `sync`: an operator's new leader opens a term and fetches the tail that it misses.
-/// Start with `TermTakeover`; `PromotionRule` and `PromiseRule` decide. Knows nothing of `raft`.
+/// Promotions in `async` and `sync`: the leader that an operator has chosen opens a term and fetches the tail that it
+/// lacks. Start with `TermTakeover`; `PromotionRule` and `PromiseRule` decide. Independent of `raft`.
 @NullMarked
 package io.trijet.replication.promotion;
 

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gets messages that are kept besides the log from other members, and gives them: all of them for a replica that
-/// is made, and those of a damaged file or of a record that the log has lost.
+/// Fetches kept messages, which are stored outside the log, from other members, and serves them to other members: all
+/// of them for a new replica, and those of a damaged file or of a record that the log has lost.
 ///
-/// Owned by the shard's lane. Piece by piece, each asked for: the member that gives remembers nothing. A new
-/// replica asks until it has everything; before that it does not count, as while its log is on the way. A repair
-/// asks one member after the other, and keeps what each has sent until the damaged file could be written again.
+/// Owned by the shard's lane. Each piece is requested separately, so the serving member keeps no state. A new replica
+/// retries until it has everything; until then it does not count, just as while it catches up on the log. A repair asks
+/// one member after another, and retains what each has sent until the damaged file has been rewritten.
 public final class KeptFetch {
     private static final Logger logger = LoggerFactory.getLogger(KeptFetch.class);
     /// How often the heartbeat passes until another member is asked, because one has not answered.
@@ -37,7 +37,8 @@ public final class KeptFetch {
     private static final int PAUSE_HEARTBEATS = 10;
     /// How often it passes, at least, before a damaged file is asked for again that nobody had.
     private static final int REST_HEARTBEATS = 20;
-    /// How often it passes until copies are deleted with which nothing was written, as on a full disk.
+    /// The number of heartbeats after which fetched copies are deleted if no file could be rewritten from them, for
+    /// example on a full disk.
     private static final int REWRITE_HEARTBEATS = 6000;
 
     private static final NodeId NOBODY = new NodeId("none");
@@ -57,7 +58,7 @@ public final class KeptFetch {
         ALL,
         /// The log has lost a record that must be kept: the file that has it is taken.
         RECORD,
-        /// A file is damaged: those that overlap it are taken as copies to repair it with.
+        /// A file is damaged: the files that overlap it are fetched as copies to repair it from.
         FILE
     }
 
@@ -80,7 +81,7 @@ public final class KeptFetch {
         long takenTo;
         /// That member could not confirm the last kept record, and is asked with the log's first one.
         boolean isProvenByLog;
-        /// Its copies are here, and the damaged file is being written again.
+        /// Its copies have arrived, and the damaged file is being rewritten.
         boolean isRewriting;
         boolean hasTransferred;
 
@@ -182,8 +183,7 @@ public final class KeptFetch {
         end();
         if (backoff.failed(now.range, now.hasTransferred, nowNanos))
             logger.error(
-                    "broker={} damaged={} until={} kept messages not repaired: no member that can be reached has"
-                            + " them. Start the others, and delete nothing here",
+                    "broker={} damaged={} until={} cannot repair kept messages: no reachable member has" + " them. Start the other members, and delete nothing on this node",
                     parts.shard(),
                     now.range.from(),
                     now.range.to());
@@ -242,7 +242,7 @@ public final class KeptFetch {
             case KeptAnswer.Whole _, KeptAnswer.Unknown _ when now.isRepair() -> gaveNothing(now, nowNanos);
             case KeptAnswer.Whole(long end) -> whole(now, end, nowNanos);
             case KeptAnswer.Unknown() -> {
-                logger.warn("broker={} kept messages are of another log and fetched anew", parts.shard());
+                logger.warn("broker={} kept messages belong to another log and will be fetched again", parts.shard());
                 kept.clear();
                 ask(now, nowNanos);
             }
@@ -263,7 +263,7 @@ public final class KeptFetch {
     /// have begun anew since it was asked, further on.
     private void whole(Wanted now, long end, long nowNanos) throws IOException {
         if (end >= parts.local().log().startPosition()) {
-            logger.info("broker={} kept messages are here up to={}", parts.shard(), end);
+            logger.info("broker={} kept messages fetched up to={}", parts.shard(), end);
             kept.complete();
         } else {
             now.askedNanos = nowNanos;
@@ -298,7 +298,7 @@ public final class KeptFetch {
             }
             case DAMAGED -> {
                 parts.meter().add(ReplicationMetric.KEPT_FILES_REFUSED, 1);
-                logger.error("broker={} a file of kept messages came damaged from={}", parts.shard(), now.asked);
+                logger.error("broker={} received a damaged file of kept messages from={}", parts.shard(), now.asked);
                 now.refused++;
                 now.hasTransferred = true;
                 turn(now, nowNanos);
@@ -307,8 +307,7 @@ public final class KeptFetch {
                 now.askedNanos = nowNanos;
                 if (!now.isFullTold)
                     logger.error(
-                            "broker={} the disk has no room for messages that are kept longer than the log, and this"
-                                    + " node lacks them: free some space node={}",
+                            "broker={} not enough disk space to fetch the kept messages (retained longer than the" + " log) that this node lacks: free some space node={}",
                             parts.shard(),
                             membership.self());
                 now.isFullTold = true;

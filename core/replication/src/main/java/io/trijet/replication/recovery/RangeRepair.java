@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Repairs corrupt ranges of the log: fetches their records from another member that has them, and gives such
-/// records away.
+/// Repairs corrupt ranges of the log: fetches their records from another member that has them, and serves such records
+/// to other members.
 ///
-/// Owned by the shard's lane. One range at a time, piece by piece, each asked for: whoever gives keeps nothing.
-/// No term and no link matter, only the points at both ends: two logs that have them both have the same records
-/// between. Both sides check every record, and nothing is written before all of them are here. What nobody has
-/// because retention took it from the leader is given up here too; in mode `raft`, while nobody leads, what it
-/// took from any other.
+/// Owned by the shard's lane. One range at a time, with each piece requested separately, so the serving member keeps no
+/// state. Term and link are irrelevant; only the points at both ends matter: two logs that have both points have the
+/// same records between them. Both sides verify every record, and nothing is written until all have arrived. A range
+/// that no member has because retention deleted it on the leader is discarded here too; in mode `raft`, while there is
+/// no leader, so is a range that retention deleted on any other member.
 public final class RangeRepair {
     private static final Logger logger = LoggerFactory.getLogger(RangeRepair.class);
     private static final int ASKS_PER_MEMBER = 3;
@@ -94,8 +94,7 @@ public final class RangeRepair {
             if (corruptRange.bytes() > CorruptRange.MAX_BYTES) {
                 tell(
                         corruptRange,
-                        "it is larger than " + CorruptRange.MAX_BYTES
-                                + " bytes: restart this node, which fetches all from there on");
+                        "it is larger than " + CorruptRange.MAX_BYTES + " bytes: restart this node, which then refetches the log from that position");
                 continue;
             }
             var from = nextReachable();
@@ -159,7 +158,7 @@ public final class RangeRepair {
         missing = isEverybodyHere() ? corruptRange : null;
         tell(
                 corruptRange,
-                "no member that can be reached has it: start the others. Delete nothing here: it may be the only copy");
+                "no reachable member has it: start the other members. Delete nothing on this node: it" + " may hold the only replica");
         // Until the next time: where their logs begin by now.
         membership.others().forEach(context::greet);
     }
@@ -169,7 +168,7 @@ public final class RangeRepair {
     private void giveUp(CorruptRange corruptRange, LogPoint kept) throws IOException {
         if (!parts.local().state().giveUpBelow(kept)) return;
         logger.warn(
-                "broker={} damaged={} until={} given up: nothing is kept below {}",
+                "broker={} damaged={} until={} repair abandoned: nothing is retained below {}",
                 parts.shard(),
                 corruptRange.before(),
                 corruptRange.after(),
@@ -231,7 +230,7 @@ public final class RangeRepair {
         }
         parts.meter().add(ReplicationMetric.RANGES_REFUSED, 1);
         logger.error(
-                "broker={} from={} its records do not fit at {}",
+                "broker={} from={} the received records do not match this log at {}",
                 parts.shard(),
                 whole.from,
                 whole.corruptRange.before());

@@ -6,10 +6,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/// When the other members are asked again for kept messages that none of them could give.
+/// The backoff before the other members are asked again for kept messages that none of them could provide.
 ///
-/// Each range has its own pause, so one that is lost everywhere delays no other. The pause doubles whenever files were
-/// transferred in vain. Owned by the shard's lane.
+/// Each range has its own backoff, so one that is lost everywhere delays no other. The backoff doubles whenever files
+/// were transferred without success. Owned by the shard's lane.
 final class RepairBackoff {
     /// The longest pause, as a multiple of the shortest.
     static final int MAX_FACTOR = 512;

@@ -24,14 +24,14 @@ import org.slf4j.LoggerFactory;
 /// Detects that this member runs on an older copy of its data directory: a restored backup, or a volume that
 /// was rolled back.
 ///
-/// Such a copy has forgotten what the directory promised and confirmed since it was taken. Raft alone cannot
-/// tell it from a member that was away. So members tell each other in which run they are and how far their
-/// directories have come, remember that of the others, and tell it back to whoever says hello. Who hears of a
-/// run, a term or a log of its own that it does not know is an older copy. It takes another directory id then,
-/// and so counts for as much as a replaced disk: for nothing, until the others admit it.
+/// Such a copy has forgotten what the directory promised and acknowledged after the copy was taken. Raft alone cannot
+/// distinguish it from a member that was offline. Members therefore report their current run and their directory's
+/// progress to each other, store those reports, and return them to any member that sends a hello. A member that learns
+/// of a run, a term or a log position of its own that it does not know is an older copy. It then takes a new directory
+/// id and, like a replaced disk, does not count until the others admit it.
 ///
-/// Owned by the shard's lane. A member says nothing of itself to another one before it has heard what that one
-/// remembers: else its new run would take the place of the run that gives it away.
+/// Owned by the shard's lane. A member reports nothing about itself to another until it has received what that member
+/// remembers: otherwise its new run would overwrite the run that exposes it.
 public final class RollbackDetector {
     private static final Logger logger = LoggerFactory.getLogger(RollbackDetector.class);
 
@@ -45,7 +45,7 @@ public final class RollbackDetector {
     private final TreeSet<NodeId> compared = new TreeSet<>();
     private long toldNanos;
 
-    /// Hears that this directory has forgotten something, and has another directory id now.
+    /// Notified that this directory has lost state and now has a new directory id.
     public interface Found {
         /// True if nothing this member may have promised is forgotten: its promises count.
         boolean remembersAll();
@@ -80,12 +80,10 @@ public final class RollbackDetector {
     public Optional<String> why() {
         if (!runs.isRenamed()) return Optional.empty();
         return Optional.of(
-                "this data directory lacks what it once confirmed, as an older copy of it does: it counts again"
-                        + " once a leader has given it what it lacks. If the others are gone for good, stop this node and see"
-                        + " 'trijet log accept --help'");
+                "this data directory lacks data that it once acknowledged, as if restored from an older" + " copy: it counts again once it has caught up with a leader. If the other nodes are" + " permanently lost, stop this node and see 'trijet log accept --help'");
     }
 
-    /// A member said hello: it hears what is remembered of it before anything else is done with it.
+    /// A member sent a hello: it receives the state remembered for it before any other processing.
     public void greeted(NodeId from) {
         if (speaksOfIt(from)) tell(from);
     }
@@ -100,7 +98,7 @@ public final class RollbackDetector {
         known.save(parts.lane(), parts.local()::fail);
     }
 
-    /// Tells the others how this directory stands, as often as the safe end is remembered.
+    /// Reports this directory's state to the other members, as often as the safe end is persisted.
     public void tick(long nowNanos, Leadership leadership) throws IOException {
         // In `sync` nothing is safe before the leader has it on its own disk.
         if (mode == ReplicationMode.SYNC
@@ -138,8 +136,7 @@ public final class RollbackDetector {
         }
         parts.meter().add(ReplicationMetric.OLDER_COPIES, 1);
         logger.error(
-                "broker={} older copy: this directory is in run {} and term {} and ends at {}, {} remembers run {}, term {}"
-                        + " and position {} of it node={}",
+                "broker={} data directory is an older copy: it is in run {} and term {} and ends at {}," + " but {} remembers its run {}, term {} and position {} node={}",
                 parts.shard(),
                 runs.run(),
                 parts.store().remembered().term(),
@@ -150,7 +147,7 @@ public final class RollbackDetector {
                 remembered.position(),
                 membership.self());
         boolean hasCounted = found.remembersAll();
-        // First: under the new name nothing that the others remember tells it any more.
+        // This comes first: under the new id, nothing that the others remember would reveal the rollback.
         parts.store().save(parts.store().remembered().unconfirmed());
         runs.rename(Long.toHexString(randomness.nextLong()), hasCounted, randomness);
         parts.channel().runsOn(runs.directoryId());
@@ -165,7 +162,7 @@ public final class RollbackDetector {
         parts.channel().runsOn(runs.directoryId());
     }
 
-    /// What the member last told of its directory, also before this process began.
+    /// The directory state that the member last reported, possibly before this process started.
     public Optional<DirectoryState> lastKnown(NodeId member) {
         return known.of(member);
     }
@@ -198,7 +195,7 @@ public final class RollbackDetector {
         try {
             known.close();
         } catch (IOException e) {
-            logger.warn("broker={} the peers file did not close: {}", parts.shard(), e.getMessage());
+            logger.warn("broker={} failed to close the peers file: {}", parts.shard(), e.getMessage());
         }
     }
 }

@@ -25,16 +25,16 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The zones of the cluster's nodes and the speed of this one, for all its shards (`raft`). One for each node.
+/// The zones of the cluster's nodes and the speed of this node, shared by all its shards (`raft`). One per node.
 ///
-/// Works on the lane `node`; any thread may call it. A node's zone is the one of its configuration, else its rack in
-/// the list of nodes.
+/// Runs on the lane `node`; any thread may call it. A node's zone is the one in its configuration, or else its rack in
+/// the node list.
 public final class NodeSite implements Sites {
     /// In the data directory: an operator has relaxed `ack-zones = 2` on this node.
     private static final String RELAXED_FILE = "ONE-ZONE";
 
     private static final String RELAXED_WARNING =
-            "ack-zones = 2 is relaxed here, so messages may be in one zone only: 'trijet zone enforce' once another zone is in sync";
+            "ack-zones = 2 is relaxed on this node, so messages may be stored in only one zone: run" + " 'trijet zone enforce' once another zone is in sync";
     private static final Logger LOG = LoggerFactory.getLogger(NodeSite.class);
 
     private static final int HEARTBEATS_IN_A_ROUND = 5;
@@ -93,7 +93,7 @@ public final class NodeSite implements Sites {
         environment.meter().set(ReplicationMetric.ZONES_RELAXED, isRelaxed() ? 1 : 0);
     }
 
-    /// As the member's configuration has it; empty if it has none, or has not told it.
+    /// The zone in the member's configuration; empty if it has none, or has not reported it.
     public String configuredZoneOf(NodeId member) {
         return member.equals(sources.self) ? settings().zone() : reports.zoneOf(member);
     }
@@ -104,7 +104,7 @@ public final class NodeSite implements Sites {
         return configured.isEmpty() ? sources.racks.apply(member) : configured;
     }
 
-    /// True while `ack-zones = 2` is in force here.
+    /// True while `ack-zones = 2` is enforced on this node.
     public boolean needsTwoZones() {
         return settings().needsTwoZones() && !isRelaxed;
     }
@@ -113,8 +113,8 @@ public final class NodeSite implements Sites {
         return settings().needsTwoZones() && isRelaxed;
     }
 
-    /// Has this node acknowledge without a second zone, or no longer. Durable when `failure` hears, on the lane, that
-    /// there was none.
+    /// Allows or disallows this node to acknowledge without a second zone. The change is durable once `failure` is
+    /// called, on the lane, with no error.
     public void relax(boolean wanted, Consumer<Optional<String>> failure) {
         lane.post(() -> {
             try {
@@ -131,7 +131,7 @@ public final class NodeSite implements Sites {
                 isRelaxed = wanted;
                 failure.accept(Optional.empty());
             } catch (IOException e) {
-                failure.accept(Optional.of("the data directory cannot be written: " + e.getMessage()));
+                failure.accept(Optional.of("cannot write to the data directory: " + e.getMessage()));
             }
         });
     }
@@ -157,8 +157,7 @@ public final class NodeSite implements Sites {
             boolean isHeard = member.getValue().state() != MemberHealth.State.DOWN;
             if (isHeard && !zone.isEmpty() && !zone.equals(own) && keeps.test(member.getKey())) return Optional.empty();
         }
-        return Optional.of("ack-zones = 2, and no replica outside of zone " + own
-                + " is heard: bring one back, or go on with one zone by 'trijet zone relax'");
+        return Optional.of("ack-zones = 2, but no replica outside zone " + own + " is reachable: bring one back, or continue with one zone by running 'trijet zone relax'");
     }
 
     @Override

@@ -8,15 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What a node tells another of itself, on the channel `peer reports`.
+/// A node's report about itself to another node, on the channel `peer reports`.
 ///
 /// ```
 ///  0         1       2      10     18     26     34     42
 ///  ├ version ┼ flags ┼ sent ┼ echo ┼ held ┼ disk ┼ cost ┼ zone (UTF-8, to the end) ─┤
 /// ```
-/// `sent` is the sender's clock. `echo` is the `sent` of the last report that it got from the receiver, `held` ago; so
-/// the receiver learns the round trip. Durations are nanoseconds, or -1 if they are not known. Flag 1: it is slow, or
-/// rests.
+/// `sent` is the sender's clock. `echo` is the `sent` of the last report that it received from the receiver, `held`
+/// ago; from these the receiver computes the round-trip time. Durations are nanoseconds, or -1 if unknown. Flag 1: the
+/// sender is slow, or in the cool-down after being slow.
 record PeerReport(long sentNanos, long echoNanos, long heldNanos, Standing standing) {
     private static final byte VERSION = 1;
     private static final int FIXED_BYTES = 42;

@@ -47,7 +47,7 @@ final class PeerReports implements Network.Receiver {
         this.own = own;
     }
 
-    /// Empty if the member has not told one.
+    /// Empty if the member has not reported one.
     String zoneOf(NodeId member) {
         return zones.getOrDefault(member, "");
     }

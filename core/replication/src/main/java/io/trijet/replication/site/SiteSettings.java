@@ -4,10 +4,10 @@ package io.trijet.replication.site;
 import java.util.List;
 import java.util.Set;
 
-/// What a node's configuration says of zones and of who leads.
+/// A node's configuration of zones and leader placement.
 ///
-/// `zone` is empty if it is not given, `leaderZones` if all are as good. `needsTwoZones`: what this node acknowledges
-/// as a leader is on disks in two zones.
+/// `zone` is empty if it is not set, and `leaderZones` if no zone is preferred. `needsTwoZones`: as a leader, this node
+/// acknowledges only what is on disk in two zones.
 public record SiteSettings(
         String zone, boolean needsTwoZones, Set<String> leaderZones, boolean mayLead, boolean yieldsWhenSlow) {
     public static final SiteSettings DEFAULT = new SiteSettings("", false, Set.of(), true, true);
@@ -17,6 +17,6 @@ public record SiteSettings(
     public SiteSettings {
         leaderZones = Set.copyOf(leaderZones);
         if (needsTwoZones && zone.isEmpty())
-            throw new IllegalArgumentException("ack-zones = 2 needs the key zone, on every node");
+            throw new IllegalArgumentException("ack-zones = 2 requires the key zone to be set on every node");
     }
 }

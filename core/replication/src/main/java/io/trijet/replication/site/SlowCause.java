@@ -5,7 +5,7 @@ package io.trijet.replication.site;
 enum SlowCause {
     DISK(1, "its disk is slow"),
     NETWORK(2, "its network is slow"),
-    PROCESSOR(3, "it waits for the processor");
+    PROCESSOR(3, "it is starved of CPU time");
 
     private final int number;
     private final String text;

@@ -10,14 +10,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Measures this node, compares it with the others, and has it lead nothing while it is slow.
+/// Measures this node, compares it with the others, and makes it yield all leadership while it is slow.
 ///
 /// Owned by the lane `node`; `forced` and `warning` may be called from any thread.
 final class SlowNodeWatch {
     private static final Logger LOG = LoggerFactory.getLogger(SlowNodeWatch.class);
     private static final String SOURCE = "slow node";
 
-    /// After so many rounds without a force, nothing is known of the disk any more.
+    /// After this many rounds without an fsync, the disk's latency counts as unknown.
     private static final int IDLE_ROUNDS = 20;
 
     private final FailureDetector detector;
@@ -106,12 +106,9 @@ final class SlowNodeWatch {
             case SLOW ->
                 reading.cause().isEmpty()
                         ? warning
-                        : Optional.of("this node leads nothing because " + verdict.cause() + ": a commit would take "
-                                + reading.costNanos() / 1_000_000 + " ms here, and " + reading.usualNanos() / 1_000_000
-                                + " ms on most nodes");
+                        : Optional.of("this node yields all leadership because " + verdict.cause() + ": a commit would take " + reading.costNanos() / 1_000_000 + " ms here, and " + reading.usualNanos() / 1_000_000 + " ms on most nodes");
             case RESTING ->
-                Optional.of("this node was slow, and leads again in "
-                        + (verdict.restLeftNanos(environment.clock().nanos()) / 1_000_000_000 + 1) + " s");
+                Optional.of("this node was slow, and may lead again in " + (verdict.restLeftNanos(environment.clock().nanos()) / 1_000_000_000 + 1) + " s");
         };
     }
 
@@ -126,7 +123,7 @@ final class SlowNodeWatch {
                 switch (state) {
                     case FIT -> Optional.empty();
                     case SLOW -> Optional.of(verdict.cause().toString());
-                    case RESTING -> Optional.of("it was slow lately");
+                    case RESTING -> Optional.of("it was slow recently");
                 });
     }
 }

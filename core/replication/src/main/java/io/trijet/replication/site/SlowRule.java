@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/// Judges whether a node is slow beside the others. Pure. See decision 88.
+/// Decides whether a node is slow relative to the others. Pure. See decision 88.
 ///
-/// A node's *cost* is the time that a commit would take if it led. It is compared with the cost that a majority stays
-/// within, so at most a minority is slow, and where all are slow nobody is.
+/// A node's *cost* is the time that a commit would take if it were the leader. It is compared with the cost that a
+/// majority stays within, so at most a minority is slow, and if all nodes are equally slow none is flagged.
 final class SlowRule {
     /// A node is slow from this factor and this difference on, and fast again below half of either.
     private static final int FACTOR = 4;

@@ -5,8 +5,8 @@ import java.time.Duration;
 
 /// Turns the readings of `SlowRule` into a verdict that does not flap. Not thread-safe; has no clock.
 ///
-/// A node becomes slow after several slow readings in a row. Once it is fast again it rests, for a time that doubles
-/// with each relapse, and only then leads again.
+/// A node becomes slow after several consecutive slow readings. Once it is fast again it waits for a cool-down period,
+/// which doubles with each relapse, and only then may lead again.
 final class SlowVerdict {
     static final int READINGS_IN_A_ROW = 6;
     static final long FIRST_REST_NANOS = Duration.ofSeconds(30).toNanos();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Where a node stands, and how fast it is beside the others: zones, and slow nodes that give up their leads.
+/// A node's location and its speed relative to the others: zones, and slow nodes that yield leadership.
 @NullMarked
 package io.trijet.replication.site;
 

@@ -8,7 +8,7 @@ import java.lang.foreign.MemorySegment;
 
 /// Assembles a snapshot from its pieces, in order. Owned by the shard's lane.
 ///
-/// Memory is taken for what was announced only, and only up to a limit.
+/// Memory is allocated only for the announced size, and only up to a limit.
 public final class SnapshotReceiver {
     private static final MemorySegment NONE = MemorySegment.ofArray(new byte[0]);
 
@@ -44,10 +44,9 @@ public final class SnapshotReceiver {
 
     public Taken take(InstallSnapshot piece) {
         if (isTooLarge)
-            return new Taken.Refused("a checkpoint of " + piece.total() + " bytes, at most " + maxBytes
-                    + " are taken: raise checkpoint-bytes");
+            return new Taken.Refused("the checkpoint has " + piece.total() + " bytes, but at most " + maxBytes + " are accepted: raise checkpoint-bytes");
         boolean isSame = piece.at().equals(at) && piece.stateAt().equals(stateAt) && piece.total() == state.byteSize();
-        if (!isSame) return new Taken.Refused("another checkpoint on the same link");
+        if (!isSame) return new Taken.Refused("a different checkpoint arrived on the same link");
         if (piece.offset() == taken) {
             state.asSlice(taken).copyFrom(piece.bytes());
             taken += (int) piece.bytes().byteSize();

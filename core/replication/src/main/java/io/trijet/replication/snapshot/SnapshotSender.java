@@ -12,13 +12,14 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
-/// Sends a snapshot to a follower whose log cannot be continued, or whose state cannot be had from it. Owned by
-/// the shard's lane.
+/// Sends a snapshot to a follower whose log cannot be continued, or whose state cannot be rebuilt from its log. Owned
+/// by the shard's lane.
 ///
-/// It says where the follower's log goes on, which is as far back as can be: what is kept here is kept there.
-/// The checkpoint is younger than that, and counts once the log there has come as far.
+/// The snapshot specifies where the follower's log resumes, which is as far back as possible, so that the follower
+/// retains everything that the leader does. The checkpoint is more recent than that position, and takes effect once the
+/// follower's log has reached it.
 ///
-/// Invariant: `arrived <= next <= total`; what is in flight is bounded and sent again without progress.
+/// Invariant: `arrived <= next <= total`; the data in flight is bounded, and retransmitted if there is no progress.
 public final class SnapshotSender {
     private static final MemorySegment NO_STATE = MemorySegment.ofArray(new byte[0]);
 
@@ -91,8 +92,8 @@ public final class SnapshotSender {
         movedNanos = nowNanos;
         wasAnnounced = true;
         next = arrived;
-        // Sent again even if everything has arrived: the other end may still be installing it, or its last
-        // answer was lost.
+        // Retransmitted even if everything has arrived: the follower may still be installing it, or its last
+        // response was lost.
         send();
         ship();
     }

@@ -17,8 +17,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The hard state of a member (Raft: current term and vote) and what else it must not forget: on disk before it
-/// is told to anyone. Owned by the shard's lane.
+/// The hard state of a member (Raft: current term and vote) and other state that it must not forget. It is on disk
+/// before it is sent to any other member. Owned by the shard's lane.
 ///
 /// ```
 ///  term file:    version 1, term 8, vote 4 (-1: none), opened 8, lossy 8, confirmed 1
@@ -47,8 +47,8 @@ public final class HardStateStore {
     /// - `vote`: the member (its number) that got this one's vote in `term` (`raft`).
     /// - `opened`: the last term this member opened itself.
     /// - `lossy`: the highest term known to have been opened with data loss accepted.
-    /// - `isConfirmed`: false while this directory may have forgotten a promise: it replaces one that was lost,
-    ///   or is an older copy, and has not yet heard from every other member.
+    /// - `isConfirmed`: false while this directory may have forgotten a promise: it replaces one that was lost, or
+    ///   is an older copy, and has not yet received a response from every other member.
     public record Remembered(long term, OptionalInt vote, long opened, long lossy, boolean isConfirmed) {
         public Remembered withTerm(long changed) {
             return new Remembered(changed, changed == term ? vote : OptionalInt.empty(), opened, lossy, isConfirmed);
@@ -135,7 +135,7 @@ public final class HardStateStore {
         remembered = changed;
     }
 
-    /// Who votes, as far as this member was told; empty if it never was.
+    /// The voters last reported to this member; empty if none ever were.
     public Optional<Voters> voters() throws IOException {
         return voters(votersFile);
     }
@@ -202,7 +202,7 @@ public final class HardStateStore {
         try {
             var from = new BigEndianReader(MemorySegment.ofArray(stored));
             int version = from.getByte();
-            if (version != VERSION) throw new IOException("the term file has version " + version + ", not " + VERSION);
+            if (version != VERSION) throw new IOException("the term file has version " + version + ", expected " + VERSION);
             var parsed = new Remembered(
                     from.getNatural("term"),
                     vote(from.getInt()),

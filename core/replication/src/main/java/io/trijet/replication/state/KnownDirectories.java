@@ -18,11 +18,11 @@ import java.util.function.Consumer;
 
 /// Last reported states of the other members' data directories, on disk. Owned by the shard's lane.
 ///
-/// Not waited for: a process that dies has written it, a power cut may take the last second of it. Of members that
-/// have left nothing is kept.
+/// Writes do not wait for an fsync: they survive a process crash, but a power failure may lose the last second. Nothing
+/// is kept for members that have left.
 ///
-/// The file `peers` has the members with the numbers 0 to 8, `peers-1` the next nine, and so on; each is made when
-/// there is such a member.
+/// The file `peers` holds the members numbered 0 to 8, `peers-1` the next nine, and so on; each file is created when
+/// such a member exists.
 ///
 /// ```
 ///  peers file:  count 1, (number 1, directory id (a name), run 8, run id 8, term 8, position 8) …, zeros

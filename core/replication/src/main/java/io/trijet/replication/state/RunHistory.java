@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
 
 /// The runs of this member's process that its data directory has seen, on disk. Owned by the shard's lane.
 ///
-/// Each start is a run with the next number and a random id. Two copies of one directory have the same runs up
-/// to the moment in which they were copied, and other ids from there on.
+/// Each start is a run with the next number and a random id. Two copies of one directory have the same runs up to the
+/// moment of copying, and different ids from then on.
 ///
 /// ```
 ///  runs file:  version 1, accepts loss 1, directory id, former directory id (names), first run 8, count 2, (id 8) …
@@ -33,9 +33,9 @@ public final class RunHistory {
     private final MirroredValue file;
     private Stored stored;
 
-    /// - `acceptsLoss`: an operator said that this copy counts, whatever it has forgotten.
-    /// - `directoryId`: another one than the directory was formatted with once it was found to be an older copy;
-    ///   `former` is the one before that (empty: none).
+    /// - `acceptsLoss`: an operator declared that this copy counts, regardless of what it has forgotten.
+    /// - `directoryId`: differs from the id that the directory was formatted with once it was found to be an older
+    ///   copy; `former` is the previous id (empty: none).
     /// - `ids`: those of the latest runs, the first of which has number `first`.
     private record Stored(boolean acceptsLoss, String directoryId, String former, long first, List<Long> ids) {
         Stored {
@@ -72,9 +72,9 @@ public final class RunHistory {
         return runs;
     }
 
-    /// Lets the directory of a member that does not run count again as what it was before it was found to be an
-    /// older copy, and its next run with whatever the others know of it. False if it never ran in this version:
-    /// there is nothing to accept.
+    /// Lets the directory of a stopped member count again under the id that it had before it was found to be an
+    /// older copy, and lets its next run count regardless of what the others remember. False if it never ran in
+    /// this version: there is nothing to accept.
     public static boolean acceptLoss(Disk disk) throws IOException {
         if (!disk.exists(NAME)) return false;
         var runs = new RunHistory(disk, "");
@@ -146,7 +146,7 @@ public final class RunHistory {
         save(new Stored(false, directoryId, "", 1, List.of(randomness.nextLong())));
     }
 
-    /// Every other member was heard: from now on this directory is judged like any other.
+    /// Every other member has responded: from now on this directory is checked like any other.
     public void endAcceptance() throws IOException {
         if (acceptsLoss()) save(stored.accepting(false));
     }
@@ -168,7 +168,7 @@ public final class RunHistory {
         try {
             var from = new BigEndianReader(MemorySegment.ofArray(bytes));
             int version = from.getByte();
-            if (version != VERSION) throw new IOException("the runs file has version " + version + ", not " + VERSION);
+            if (version != VERSION) throw new IOException("the runs file has version " + version + ", expected " + VERSION);
             boolean acceptsLoss = from.getFlag("accepts loss");
             var directoryId = from.getText(Membership.MAX_NAME_BYTES);
             var former = from.getText(Membership.MAX_NAME_BYTES);

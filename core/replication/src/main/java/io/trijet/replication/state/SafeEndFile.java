@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 
 /// The safe end on disk, for the next start. Owned by the shard's lane.
 ///
-/// Raising the mark does not wait for the disk: an old mark only makes the next start show less. Lowering it
-/// does.
+/// Raising the mark does not wait for the disk: a stale mark only makes the next start expose less of the log. Lowering
+/// it does wait.
 public final class SafeEndFile {
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     private static final int SLOT_DISTANCE = 512;

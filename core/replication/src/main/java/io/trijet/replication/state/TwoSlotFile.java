@@ -12,10 +12,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
-/// A small value in a file that is often replaced, and may be a little old after a power cut. Owned by one
-/// lane.
+/// A small, frequently updated value in a file, which may be slightly stale after a power failure. Owned by one lane.
 ///
-/// Two slots, written in turn, so that a torn write leaves the value before; each on sectors of its own.
+/// Two slots on separate sectors are written alternately, so that a torn write leaves the previous value intact.
 ///
 /// ```
 ///  0          8
@@ -47,7 +46,7 @@ public final class TwoSlotFile {
         if (!disk.exists(name) || !canRead(disk, name))
             disk.replace(name, MemorySegment.ofArray(new byte[2 * distance]));
         file = disk.open(name);
-        // A crash between making the file and forcing it may leave it shorter: there is nothing in it then.
+        // A crash between creating the file and fsyncing it may leave it shorter: it then holds no value.
         for (int number = 0; number < 2; number++)
             if (file.size() >= number * this.distance + slot.byteSize()) read(number);
     }
@@ -87,7 +86,7 @@ public final class TwoSlotFile {
 
     /// Writes the value without waiting for the disk. Only while it is free.
     public void write(MemorySegment value, Lane lane, Consumer<IOException> failed) throws IOException {
-        assert !isForcing : "a value is on its way";
+        assert !isForcing : "an fsync of the value is in progress";
         put(value);
         isForcing = true;
         file.force(lane, Disk.Forced.then(() -> isForcing = false, failed));

@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Reads fields one after another, big-endian. Nothing is read before it is known to be there.
+/// Reads big-endian fields sequentially. Every read is bounds-checked first.
 public final class BigEndianReader {
     private static final ValueLayout.OfShort SHORT = ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -64,7 +64,7 @@ public final class BigEndianReader {
 
     public String getText(int maxBytes) throws MalformedMemberMessageException {
         int length = getShort();
-        if (length > maxBytes) throw new MalformedMemberMessageException("a name of " + length + " bytes");
+        if (length > maxBytes) throw new MalformedMemberMessageException("invalid name length of " + length + " bytes");
         var text = bytes.asSlice(take(length), length).toArray(ValueLayout.JAVA_BYTE);
         return new String(text, StandardCharsets.UTF_8);
     }
@@ -79,14 +79,14 @@ public final class BigEndianReader {
     MemorySegment rest(int length) throws MalformedMemberMessageException {
         long left = bytes.byteSize() - next;
         if (left != length)
-            throw new MalformedMemberMessageException(length + " bytes were announced, " + left + " came");
+            throw new MalformedMemberMessageException(length + " bytes were declared, but " + left + " remain");
         return bytes.asSlice(take(length), length);
     }
 
     /// Throws unless all bytes were read.
     public void end() throws MalformedMemberMessageException {
         if (next != bytes.byteSize())
-            throw new MalformedMemberMessageException((bytes.byteSize() - next) + " bytes too many");
+            throw new MalformedMemberMessageException((bytes.byteSize() - next) + " unexpected trailing bytes");
     }
 
     private long take(long length) throws MalformedMemberMessageException {

@@ -4,7 +4,7 @@ package io.trijet.replication.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
-/// Four bytes in every message that tell one cluster's channel from another's; the handshake carries the full
+/// Four bytes in every message that distinguish one cluster's channel from another's; the handshake carries the full
 /// names.
 public final class ClusterFingerprint {
     private ClusterFingerprint() {}

@@ -3,11 +3,12 @@ package io.trijet.replication.wire;
 
 import io.trijet.replication.Membership;
 
-/// State of a member's data directory when the member last told it: what an older copy of the directory cannot know.
+/// The state of a member's data directory as the member last reported it, which an older copy of the directory cannot
+/// know.
 ///
-/// `run` and `runId` name the process run (see `RunHistory`), `term` is the highest term that
-/// the member had promised, and below `position` it had everything that was safe on its disk.
-/// A directory with another `directoryId` is another one: nothing said here is about it.
+/// `run` and `runId` identify the process run (see `RunHistory`), `term` is the highest term that the member had
+/// promised, and below `position` it had all safe records on its disk. This state says nothing about a directory with a
+/// different `directoryId`.
 public record DirectoryState(String directoryId, long run, long runId, long term, long position) {
     /// The longest encoding.
     public static final int MAX_BYTES = 2 + Membership.MAX_NAME_BYTES + 4 * Long.BYTES;

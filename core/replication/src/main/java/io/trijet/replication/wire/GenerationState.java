@@ -5,10 +5,10 @@ import io.trijet.consensus.Generation;
 import io.trijet.consensus.LogEnd;
 import java.util.ArrayList;
 
-/// A generation and how far its recovery has come, as members store it and tell it to each other.
+/// A generation and the progress of its recovery, as members store and exchange it.
 ///
-/// `isRestored`: all that are to vote have done so. For `checkNanos` more, consumers may come who know other messages
-/// from position `checkFrom` on.
+/// `isRestored`: all intended voters have become voters. For another `checkNanos`, consumers may connect that have read
+/// different messages from position `checkFrom` on.
 ///
 /// ```
 ///  restored 1, check from 8, check for 8, count 1, (first term 8, id 8, founder 1, fork term 8, fork position 8) …

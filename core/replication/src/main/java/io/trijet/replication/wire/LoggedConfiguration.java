@@ -9,12 +9,11 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Which members vote in a shard (`raft`), as a record of the log says it, and as members tell each other.
+/// The voting configuration of a shard (`raft`), as stored in a log record and exchanged between members.
 ///
-/// `term` is that of the record, 0 for what the shard was formed with. `names` are the nodes of that time in the
-/// order of their numbers, empty for those that had left: nodes that number each other differently would count other
-/// votes than were meant.
-/// There are none while this member does not know who votes.
+/// `term` is that of the record, or 0 for the shard's initial configuration. `names` are the nodes at that time,
+/// ordered by member number, with empty names for those that had left: nodes that numbered each other differently would
+/// count the wrong votes. The list is empty while this member does not know the voters.
 ///
 /// ```
 ///  in the log:                          voters (a set), next (a set), count 1, names …

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.replication.wire;
 
-/// Bytes from another member that are no message. Carries no stack: it is counted and logged.
+/// Thrown for bytes from another member that are not a valid message. Has no stack trace: it is counted and logged.
 public final class MalformedMemberMessageException extends Exception {
     private static final long serialVersionUID = 1;
 

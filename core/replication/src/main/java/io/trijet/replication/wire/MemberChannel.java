@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The channel between the members of one shard: encodes and decodes messages, and admits only members with a
-/// fitting handshake.
+/// The channel between the members of one shard: encodes and decodes messages, and admits only members with a matching
+/// handshake.
 ///
-/// Owned by the shard's lane. Sender, cluster and shard are checked on every message, the full identity on each
-/// hello. The generation is part of the fingerprint, so nothing but its `GenerationReport` comes from a member of
-/// another one.
+/// Owned by the shard's lane. Sender, cluster and shard are checked on every message, the full identity on each hello.
+/// The generation is part of the fingerprint, so only a `GenerationReport` is accepted from a member of another
+/// generation.
 public final class MemberChannel {
     private static final Logger log = LoggerFactory.getLogger(MemberChannel.class);
 
@@ -57,10 +57,11 @@ public final class MemberChannel {
 
         void connected(NodeId member);
 
-        /// A message came from a member of another generation, as far as can be told.
+        /// A message arrived from a member that appears to be in another generation.
         default void estranged(NodeId from) {}
 
-        /// The connection to this member broke. The failure detector hears this too, and judges.
+        /// The connection to this member was lost. The failure detector is notified too, and decides on its
+        /// health.
         void lost(NodeId member);
     }
 
@@ -98,8 +99,8 @@ public final class MemberChannel {
         return versions.getOrDefault(member, 0);
     }
 
-    /// What this member says of itself. Members that do not know the cluster's feature level refuse it, as it
-    /// refuses them.
+    /// The identity that this member advertises. Members that do not support the cluster's feature level reject it,
+    /// and it rejects them.
     public Identity identity() {
         return new Identity(
                 level.current(),
@@ -145,7 +146,7 @@ public final class MemberChannel {
         public void received(NodeId from, MemorySegment bytes) {
             int sender = membership.numberOf(from);
             if (sender < 0 || sender == number) {
-                refuse(from, ReplicationMetric.UNKNOWN_NODE, "it is no member");
+                refuse(from, ReplicationMetric.UNKNOWN_NODE, "it is not a member");
                 return;
             }
             try {
@@ -187,7 +188,8 @@ public final class MemberChannel {
         }
     }
 
-    /// A member of the first generation cannot tell a newer one from another cluster, and is told by its members.
+    /// A member of the first generation cannot distinguish a newer generation from another cluster; that
+    /// generation's members inform it.
     private boolean isOfOtherGeneration(MemberCodec.Header header) {
         return generationMark != 0 && header.fingerprint() != fingerprintOf(header);
     }
@@ -202,11 +204,11 @@ public final class MemberChannel {
             return false;
         }
         if (header.fingerprint() != fingerprintOf(header)) {
-            refuse(from, ReplicationMetric.FOREIGN_CLUSTER, "another cluster, broker name or generation");
+            refuse(from, ReplicationMetric.FOREIGN_CLUSTER, "it belongs to another cluster, broker name or generation");
             return false;
         }
         if (header.sender() != sender) {
-            refuse(from, ReplicationMetric.UNKNOWN_NODE, "it calls itself number " + header.sender());
+            refuse(from, ReplicationMetric.UNKNOWN_NODE, "it identifies itself as member number " + header.sender());
             return false;
         }
         return true;
@@ -218,9 +220,7 @@ public final class MemberChannel {
             return refuse(
                     from,
                     ReplicationMetric.UNKNOWN_PROTOCOL,
-                    "it speaks protocol " + identity.minVersion() + " to " + identity.maxVersion() + ", this node "
-                            + level.current() + " to " + MemberCodec.NEWEST
-                            + ": start it with the version that the others run");
+                    "it supports protocol versions " + identity.minVersion() + " to " + identity.maxVersion() + ", but this node supports " + level.current() + " to " + MemberCodec.NEWEST + ": start it with the version that the other nodes run");
         boolean isOurs = identity.cluster().equals(membership.clusterId())
                 && identity.shard().equals(shard);
         if (!isOurs)
@@ -229,7 +229,7 @@ public final class MemberChannel {
                     ReplicationMetric.FOREIGN_CLUSTER,
                     "it belongs to " + identity.shard() + " of cluster " + identity.cluster());
         if (!identity.node().equals(from.name()))
-            return refuse(from, ReplicationMetric.UNKNOWN_NODE, "it calls itself " + identity.node());
+            return refuse(from, ReplicationMetric.UNKNOWN_NODE, "it identifies itself as " + identity.node());
         if (identity.mode() != mode || identity.flush() != flush)
             return refuse(
                     from,

@@ -77,9 +77,9 @@ import java.util.Optional;
 /// 30 kept unknown  -
 /// 31 to 33         see `RecoveryCodec`
 /// ```
-/// Kinds 1 to 23 are version 1, which every member speaks. The others are sent to those only who say hello with a
-/// version that knows them: 2, and 3 from `voters` on. The last three fields of `append` are the challenge's push,
-/// the last eight bytes of `appended` its progress report.
+/// Kinds 1 to 23 are version 1, which every member supports. The others are sent only to members whose hello has a
+/// version that supports them: 2, and 3 from `voters` on. The last three fields of `append` correspond to the
+/// challenge's push, and the last eight bytes of `appended` to its progress report.
 public final class MemberCodec {
     /// In the header of each message.
     static final int VERSION = 1;
@@ -91,8 +91,8 @@ public final class MemberCodec {
     public static final int WITH_KEPT = 3;
     /// The newest version spoken here.
     static final int NEWEST = FeatureLevel.NEWEST;
-    /// The most terms a hello tells of, the latest ones. A log that has more in common only below is begun
-    /// anew.
+    /// The maximum number of terms in a hello, which lists the latest ones. A log that matches only in earlier
+    /// terms is reset.
     static final int MAX_TERMS = 512;
 
     static final int HEADER_BYTES = 24;

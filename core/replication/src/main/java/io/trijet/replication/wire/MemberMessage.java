@@ -15,9 +15,9 @@ import java.util.Optional;
 
 /// The messages between members of a shard.
 ///
-/// Every message carries its sender's term and a link. A link is one conversation between the sender of
-/// a log and its receiver, numbered by the sender; what belongs to another link is late and ignored.
-/// Any message may be lost, repeated or arrive out of order.
+/// Every message carries its sender's term and a link. A link is one session between the sender of a log and its
+/// receiver, numbered by the sender; a message of another link is stale and ignored. Any message may be lost,
+/// duplicated or reordered.
 public sealed interface MemberMessage {
     long term();
 
@@ -26,7 +26,7 @@ public sealed interface MemberMessage {
         return 0;
     }
 
-    /// Messages from a leader, or whoever opens a term, to a member that takes in its log.
+    /// Messages from a leader, or a member that is opening a term, to a member that replicates its log.
     sealed interface ToFollower extends MemberMessage {}
 
     /// The answer of a member that takes in another's log.
@@ -35,8 +35,8 @@ public sealed interface MemberMessage {
     /// Messages before a promoted member opens its term (`async`, `sync`).
     sealed interface Takeover extends MemberMessage {}
 
-    /// Messages between any two members, in any role and term: damaged ranges, older copies of data directories,
-    /// and who votes.
+    /// Messages between any two members, in any role and term, about damaged ranges, older copies of data
+    /// directories, and the voters.
     sealed interface Upkeep extends MemberMessage {}
 
     /// Messages about forced recovery (`raft`). Only from feature level 4 on.
@@ -45,7 +45,8 @@ public sealed interface MemberMessage {
     /// The sender's generation. The only message that members of different generations take from each other.
     record GenerationReport(long term, GenerationState state) implements Recovery {}
 
-    /// "An operator asks for a forced recovery: how do you stand?" The link is the asker's number for the question.
+    /// Requests a member's state because an operator has asked for a forced recovery. The link is the requester's
+    /// number for the request.
     record AskStanding(long term, long link) implements Recovery {}
 
     /// The answer to `AskStanding`.
@@ -85,8 +86,8 @@ public sealed interface MemberMessage {
         }
     }
 
-    /// States of two data directories: the sender's (absent until it has heard what the receiver remembers of it),
-    /// and the receiver's as the sender last heard of it. Only to members that speak version 2.
+    /// The states of two data directories: the sender's (absent until it has received what the receiver remembers
+    /// of it), and the receiver's as last reported to the sender. Sent only to members that support version 2.
     record DirectoryReport(long term, Optional<DirectoryState> own, Optional<DirectoryState> yours) implements Upkeep {}
 
     /// Which members vote (`raft`), as the sender knows it to be committed. Only to members that speak version 3.
@@ -154,7 +155,8 @@ public sealed interface MemberMessage {
             long term, long link, LogPoint at, LogPoint stateAt, long lossy, int total, int offset, MemorySegment bytes)
             implements ToFollower {}
 
-    /// "Others keep the log, and you vote no more: delete your copy." Only to members that speak version 3.
+    /// Instructs a member that is no longer a voter to delete its replica, because other members hold the log. Sent
+    /// only to members that support version 3.
     record GiveUp(long term, long link) implements ToFollower {}
 
     /// So much of the checkpoint is here.

@@ -6,7 +6,7 @@ import io.trijet.consensus.RecoveryRule;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Encodes and decodes the messages of forced recovery, behind the header of `MemberCodec`.
+/// Encodes and decodes the messages of forced recovery, which follow the header of `MemberCodec`.
 ///
 /// ```
 /// 31 generation  see `GenerationState`

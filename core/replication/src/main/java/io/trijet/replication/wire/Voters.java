@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
-/// The data directories that may vote and count in a shard (`raft`), if their members are among its voters: one
-/// directory id for each member, in the members' order; empty where none does. Each change is a record in the
-/// log; `position` is where that record ends, and what a member knows of it is committed. Of two the one with the
-/// higher position holds.
+/// The data directories that may vote and count in a shard (`raft`), provided that their members are among its voters:
+/// one directory id per member, in member order; empty for a member that has none. Each change is a record in the log;
+/// `position` is the end of that record, and a member knows only committed changes. Of two values, the one with the
+/// higher position applies.
 ///
-/// A directory that is not named here may have forgotten a vote or a promise (a wiped disk): it learns the log,
-/// and does not count, until a majority of the others has committed a record that names it.
+/// A directory that is not listed here may have forgotten a vote or a promise (a wiped disk): it replicates the log as
+/// a learner, and does not count, until a majority of the others has committed a record that names it.
 public record Voters(long position, List<String> directoryIds) {
     /// As many as there are numbers.
     public static final int MAX_COUNT = VotingConfiguration.MAX_NUMBERS;
@@ -27,7 +27,7 @@ public record Voters(long position, List<String> directoryIds) {
         directoryIds = List.copyOf(directoryIds);
         if (directoryIds.size() > MAX_COUNT)
             throw new IllegalArgumentException(
-                    "a broker name has at most " + MAX_COUNT + " members, were " + directoryIds.size());
+                    "a broker name can have at most " + MAX_COUNT + " members, got " + directoryIds.size());
     }
 
     /// The initial members, before any record.

@@ -15,11 +15,11 @@ import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stored checkpoints: the broker's state at a position of the log. A start or a new replica needs the
-/// youngest one and the log from there on.
+/// Stored checkpoints: the broker's state at a position of the log. A restart or a new replica needs the newest one and
+/// the log from there on.
 ///
-/// Owned by the shard's lane. The two youngest are kept: if one is damaged, the other and a little more of the
-/// log are enough. Incomplete ones are ignored.
+/// Owned by the shard's lane. The two newest are kept: if one is damaged, the other and a little more of the log are
+/// enough. Incomplete ones are ignored.
 ///
 /// ```
 ///  0      4     8          16         24
@@ -89,8 +89,8 @@ public final class Checkpoints {
         }
     }
 
-    /// Writes and forces the file again. The page cache of a dead process may show bytes that are not on the
-    /// disk, and after a failed force take them for durable.
+    /// Rewrites and fsyncs the file. After a process crash the page cache may show bytes that are not on disk, and
+    /// after a failed fsync it treats them as clean.
     private void writeAgain(String name, MemorySegment content) throws IOException {
         try (var file = disk.open(name)) {
             file.write(0, content);

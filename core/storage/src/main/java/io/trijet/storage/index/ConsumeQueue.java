@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// The index of one queue's messages, without gaps from `minOffset` to `maxOffset`: older entries in index
-/// runs on the disk, the youngest in memory (RocketMQ: `ConsumeQueue`).
+/// The index of one queue's messages, without gaps from `minOffset` to `maxOffset`: older entries in index runs on
+/// disk, the newest in memory (RocketMQ: `ConsumeQueue`).
 ///
 /// Owned by `ConsumeQueues`. Invariant: the extents and then the pending entries follow each other without a
 /// gap.

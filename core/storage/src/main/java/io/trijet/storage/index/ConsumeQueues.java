@@ -24,11 +24,11 @@ import org.slf4j.LoggerFactory;
 /// index is complete up to `position`; messages above are added again from the log, which gives the same
 /// index.
 ///
-/// Adding a message is a look-up and three stores. Once enough entries have collected, those of all queues are
-/// written, in steps, as one file (a run), together with the end of every queue: one write and one force, however many
-/// queues. Runs are merged as they become many.
+/// Adding a message is a lookup and three stores. Once enough entries have accumulated, those of all queues are
+/// written, in steps, as one file (a run), together with the end of every queue: one write and one fsync, regardless of
+/// the number of queues. Runs are merged as they accumulate.
 ///
-/// Queues of deleted topics are forgotten, see `DeletedQueues`.
+/// Queues of deleted topics are dropped, see `DeletedQueues`.
 public final class ConsumeQueues extends RunIndex {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumeQueues.class);
     private static final String DIRECTORY = "queues";
@@ -362,7 +362,7 @@ public final class ConsumeQueues extends RunIndex {
     @Override
     public void truncateAfter(long cut) throws IOException {
         if (cut >= position) return;
-        LOG.warn("consume queues cut at={} from={}", cut, position);
+        LOG.warn("consume queues truncated at={} from={}", cut, position);
         merger.giveUp();
         next.giveUp();
         for (var queue : queues.values()) queue.truncatePending(cut);

@@ -10,16 +10,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// First queue offsets for topics that are created again, so that no offset of a deleted queue is ever reused.
+/// The initial queue offsets of recreated topics, so that no offset of a deleted queue is ever reused.
 ///
-/// A queue of a deleted topic is forgotten once the log has none of its messages any more. Its end raises the
-/// floor of its hash bucket, and an unknown queue begins at the floor of its bucket. Every member does this at
-/// the same record of the log, so all assign the same offsets.
+/// A queue of a deleted topic is dropped once the log no longer has any of its messages. Its end offset raises the
+/// floor of its hash bucket, and an unknown queue begins at the floor of its bucket. Every member does this at the same
+/// record of the log, so all assign the same offsets.
 ///
-/// These values are stored like queues without messages, under keys that no queue has and that sort before all
-/// queues. So they are part of runs and checkpoints, and older nodes keep them too:
+/// These values are stored like empty queues, under keys that no queue has and that sort before all queues. They are
+/// therefore part of runs and checkpoints, and nodes of older versions keep them too:
 /// - `("", bucket)`: the floor
-/// - `("", -1)`: where the log began, by the last record that said so
+/// - `("", -1)`: the start of the log, according to the last record that stated it
 /// - `("!topic", n)`: a record that deleted the topic; the last has the highest `n`
 /// - `(" topic", 0)`: see `TopicStarts`
 final class DeletedQueues {
@@ -60,7 +60,7 @@ final class DeletedQueues {
         return value(floorOf(queue));
     }
 
-    /// Start of the log, by the last record that told it.
+    /// The start of the log, according to the last record that stated it.
     long logStart() {
         return value(LOG_START);
     }

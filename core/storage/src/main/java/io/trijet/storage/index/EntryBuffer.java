@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.zip.CRC32C;
 
-/// A queue's youngest entries in memory: three words each, so that adding one takes three stores.
+/// A queue's newest entries in memory: three words each, so that adding one takes three stores.
 final class EntryBuffer {
     private static final int WORDS = 3;
 

@@ -6,7 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Cache of recently read entries of runs, in blocks, since consumers read one after the other.
+/// Cache of recently read entries of runs, in blocks, since consumers read sequentially.
 ///
 /// Owned by the shard's lane. Never stale, because runs do not change.
 final class EntryCache {

@@ -12,8 +12,8 @@ import java.lang.foreign.MemorySegment;
 ///
 /// ¹ distance from the start of the record to the start of the message.
 ///
-/// The check covers the other fields and the queue offset. Runs of older nodes have 0 there, which is never a
-/// valid check; their entries are checked together, per queue.
+/// The checksum covers the other fields and the queue offset. Runs written by older versions have 0 there, which is
+/// never a valid checksum; their entries are verified together, per queue.
 public final class EntryLayout {
     public static final int BYTES = 24;
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
-/// Limits for index entries that are in memory only, and so for how much of the log is read again after a crash.
+/// Limits for index entries that are only in memory, and thus for how much of the log is replayed after a crash.
 ///
 /// - `pendingEntries`: number of entries in memory after which a run is written.
-/// - `pendingLogBytes`: the same by bytes of the log that they index.
+/// - `pendingLogBytes`: the same limit in bytes of the log that they index.
 public record IndexConfig(int pendingEntries, long pendingLogBytes) {
     public static final IndexConfig DEFAULT = new IndexConfig(131_072, 256L << 20);
 
@@ -16,7 +16,7 @@ public record IndexConfig(int pendingEntries, long pendingLogBytes) {
                     "pending entries of an index must be 1 to 4194304, was " + pendingEntries);
         if (pendingLogBytes < 1)
             throw new IllegalArgumentException(
-                    "the log that an index waits for must have bytes, was " + pendingLogBytes);
+                    "the pending log bytes of an index must be positive, was " + pendingLogBytes);
     }
 
     /// Entries that are looked at in one step while a run is written.

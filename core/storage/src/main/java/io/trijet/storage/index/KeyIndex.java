@@ -10,15 +10,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Index of message keys: from a string (RocketMQ: `topic#key`) to positions, youngest first (RocketMQ:
-/// `IndexFile`).
+/// Index of message keys: from a string (RocketMQ: `topic#key`) to positions, newest first (RocketMQ: `IndexFile`).
 ///
 /// Messages are added as in `ConsumeQueues`. Owned by the shard's lane. Only a hash of the key is kept, so a
 /// hit may belong to another key, and the caller compares with the message.
 ///
-/// Adding a key hashes it and stores four words. Once enough have collected they are written, in steps, as one file
-/// of hash buckets. A query searches memory and then one bucket per file whose store times fit. A `KeySearch` goes on
-/// with what is kept besides the log.
+/// Adding a key hashes it and stores four words. Once enough have accumulated they are written, in steps, as one file
+/// of hash buckets. A query searches memory and then one bucket in each file whose store times match. A `KeySearch`
+/// continues with the kept messages outside the log.
 public final class KeyIndex extends RunIndex {
     private static final Logger LOG = LoggerFactory.getLogger(KeyIndex.class);
     private static final String DIRECTORY = "keys";
@@ -136,7 +135,7 @@ public final class KeyIndex extends RunIndex {
     @Override
     public void truncateAfter(long cut) throws IOException {
         if (cut >= position) return;
-        LOG.warn("key index cut at={} from={}", cut, position);
+        LOG.warn("key index truncated at={} from={}", cut, position);
         next.giveUp();
         merger.giveUp();
         int kept = pending.count();

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// A search for messages with one key, the youngest first, in steps: what the log has of them, and then what is kept
-/// besides it, part by part.
+/// An incremental search for messages with one key, newest first: first in the log, then in the kept messages outside
+/// it, part by part.
 ///
 /// Owned by the shard's lane, which can do other work between two steps.
 public final class KeySearch {

@@ -4,7 +4,7 @@ package io.trijet.storage.index;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
-/// One run of the key index that is merged, read from beginning to end.
+/// One run of the key index that is being merged, read sequentially.
 final class KeySource {
     private final KeyRun run;
     private final Window directory;

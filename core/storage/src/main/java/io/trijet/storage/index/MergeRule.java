@@ -5,9 +5,9 @@ import java.util.List;
 
 /// Decides which files of an index are merged. Pure.
 ///
-/// Eight neighbours of about the same size are merged into one of the next size, and finally as many as fit
-/// into one of the largest size. So there are about thirty files, and one or two for each `MAX_BYTES` that are
-/// kept; each entry is rewritten about three times.
+/// Eight adjacent files of about the same size are merged into one of the next size, and finally as many as fit into
+/// one of the largest size. There are therefore about thirty files, plus one or two for each `MAX_BYTES` retained; each
+/// entry is rewritten about three times.
 final class MergeRule {
     static final int FANOUT = 8;
     /// Largest size of a file: retention deletes only whole ones, and older nodes read a queue's part of a

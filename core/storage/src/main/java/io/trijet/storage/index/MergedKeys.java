@@ -5,11 +5,12 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 
-/// Merges several consecutive runs of the key index into one. Damaged entries are left out.
+/// Merges several consecutive runs of the key index into one. Damaged entries are omitted.
 ///
-/// A bucket has the entries whose hashes end in its number. So the entries of an old bucket belong to a few new
-/// buckets, whose numbers differ in their highest bits only: each of these has a region of its own in the new run, and
-/// all regions are written side by side. The old runs are read twice: to count what each region gets, and to write it.
+/// A bucket holds the entries whose hashes end in its number. The entries of an old bucket therefore belong to a few
+/// new buckets, whose numbers differ only in their highest bits: each of these has its own region in the new run, and
+/// all regions are written in parallel. The old runs are read twice: to count the entries of each region, and to write
+/// them.
 final class MergedKeys implements RunFile.Content {
     /// Entries, or empty buckets, looked at in one piece.
     private static final int PIECE_ENTRIES = 512;

@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Merges several consecutive runs of the consume queues into one: queue by queue, with each queue's entries
-/// contiguous. The table is that of the youngest run, which lists every queue of the others.
+/// contiguous. The table is that of the newest run, which lists every queue of the others.
 ///
 /// Entries of records at or above `limit` are left out.
 final class MergedQueues implements RunFile.Content {

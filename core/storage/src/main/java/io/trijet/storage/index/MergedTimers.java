@@ -4,8 +4,8 @@ package io.trijet.storage.index;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
-/// One run of the timer index made of several that follow each other: what is left of them. A mark is dropped where
-/// no older run can have its timer.
+/// Merges several consecutive runs of the timer index into one, keeping only what is still needed. A completion mark is
+/// dropped if no older run can hold its timer.
 final class MergedTimers implements RunFile.Content {
     private static final int PIECE_ENTRIES = 1024;
 

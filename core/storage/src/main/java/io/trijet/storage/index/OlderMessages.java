@@ -3,7 +3,7 @@ package io.trijet.storage.index;
 
 import java.util.List;
 
-/// Messages that are kept although the log no longer has their records: where each lies, by queue and offset.
+/// Messages that are kept although the log no longer has their records: the location of each, by queue and offset.
 ///
 /// Owned by the shard's lane.
 public interface OlderMessages {

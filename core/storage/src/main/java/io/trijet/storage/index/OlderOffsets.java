@@ -4,9 +4,9 @@ package io.trijet.storage.index;
 import java.util.Collection;
 import java.util.List;
 
-/// Lets the queues of topics that are kept longer than the log begin with what is kept of them.
+/// Extends the queues of topics with a longer retention than the log, so that they begin with their kept messages.
 ///
-/// Owned by `ConsumeQueues`, which tells of whatever may move a beginning.
+/// Owned by `ConsumeQueues`, which reports every event that may move the start of a queue.
 final class OlderOffsets {
     private final DeletedQueues queues;
     private final TopicStarts starts;

@@ -4,10 +4,11 @@ package io.trijet.storage.index;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// The next run of an index while it is written: some pieces each time that the log was indexed further, so that no
-/// request waits for a whole run.
+/// The next run of an index while it is being written: a few pieces each time the index advances, so that no request
+/// waits for a whole run.
 ///
-/// Its entries stay in memory until the run is whole. Giving it up loses only its work. Owned by the shard's lane.
+/// Its entries stay in memory until the run is complete, so abandoning it loses only the work done. Owned by the
+/// shard's lane.
 final class PendingRun {
     /// Entries that are looked at for each new one: so the run is whole before there are enough for the next.
     private static final int PACE = 8;

@@ -7,7 +7,8 @@ import java.util.Iterator;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/// A run of the timer index made of what is in memory: timers, and marks of timers that lie in older runs.
+/// Writes the timer index entries that are in memory as a new run: timers, and completion marks for timers in older
+/// runs.
 final class PendingTimers implements RunFile.Content {
     private final SortedSet<TimerKey> timers;
     private final SortedSet<TimerKey> marks;

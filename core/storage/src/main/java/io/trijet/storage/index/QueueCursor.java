@@ -5,8 +5,8 @@ import io.trijet.storage.record.CorruptRecordException;
 import java.io.IOException;
 import java.util.List;
 
-/// Reads the entries of one queue in order, up to a position of the log. Cursors are ordered by where their next
-/// message lies, so that the first of several is the one to be read next in the log's order.
+/// Reads the entries of one queue in order, up to a position of the log. Cursors are ordered by the position of their
+/// next message, so the smallest of several is the next to read in log order.
 public final class QueueCursor implements Comparable<QueueCursor> {
     /// Entries that are read together: one at first, because there may be thousands of cursors to begin with, and
     /// then ever more.

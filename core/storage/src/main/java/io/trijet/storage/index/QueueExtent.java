@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.zip.CRC32C;
 
-/// Consecutive entries of one queue in one run. Each entry is checked when it is read; in runs of older nodes
-/// all are checked together when the first one is read.
+/// Consecutive entries of one queue in one run. Each entry is verified when it is read; in runs written by older
+/// versions all are verified together when the first one is read.
 final class QueueExtent {
     private static final int PIECE_ENTRIES = 2048;
 
@@ -104,7 +104,6 @@ final class QueueExtent {
     private DamagedRunException damaged(String how) {
         return new DamagedRunException(
                 run,
-                "index file queues/" + run.name() + " is damaged from queue offset " + firstOffset() + " on (" + how
-                        + "): this node stops, and its next start rebuilds the index from the log");
+                "index file queues/" + run.name() + " is damaged starting at queue offset " + firstOffset() + " (" + how + "): this node stops, and rebuilds the index from the log at its next start");
     }
 }

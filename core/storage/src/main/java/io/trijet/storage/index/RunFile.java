@@ -17,9 +17,9 @@ import java.util.zip.CRC32C;
 ///  ├ mark ┼ crc ┼ sequence ┼ from ┼ to ┼ table bytes ┼ table crc ┼ data crc ┼ table … ┼ data … ┤
 /// ```
 ///
-/// The table is checked when the file is opened. Readers check the data piece by piece; all of it is checked
-/// only if the file may never have been forced. It is read from the file and not through a memory mapping,
-/// where a bad sector would kill the process.
+/// The table is verified when the file is opened. Readers verify the data piece by piece; all of it is verified only if
+/// the file may never have been fsynced. It is read from the file and not through a memory mapping, where a bad sector
+/// would kill the process.
 final class RunFile {
     static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -94,8 +94,8 @@ final class RunFile {
 
     /// Opens an existing file; empty if it is incomplete, unreadable, or has another size than its table says.
     ///
-    /// Unless it `isForced`, it is read in full, written again and forced: the page cache of a dead process
-    /// may show bytes that are not on the disk, and after a failed force take them for durable.
+    /// Unless it `isForced`, it is read in full, rewritten and fsynced: after a process crash the page cache may
+    /// show bytes that are not on disk, and after a failed fsync it treats them as clean.
     static Optional<RunFile> open(Disk disk, int magic, Layout layout, String name, boolean isForced)
             throws IOException {
         var file = disk.open(name);
@@ -159,8 +159,7 @@ final class RunFile {
     /// Fills `target` with the data from `offset` on.
     void read(long offset, MemorySegment target) throws IOException {
         if (offset < 0 || offset + target.byteSize() > dataBytes)
-            throw new IOException("index file " + name() + " has " + dataBytes + " bytes of data, asked for " + offset
-                    + " + " + target.byteSize());
+            throw new IOException("index file " + name() + " has " + dataBytes + " bytes of data, but the read requested " + offset + " + " + target.byteSize());
         file.read(HEADER_BYTES + tableBytes + offset, target);
     }
 

@@ -16,18 +16,18 @@ import org.slf4j.LoggerFactory;
 
 /// The files (runs) of one index, oldest first, which together cover the log up to `position` without a gap.
 ///
-/// A crash may lose some of the youngest. When the index is opened again, it keeps the longest sound sequence
-/// from the oldest on, and the log is indexed again from its end. The oldest file is durable before there is a
-/// second one and is deleted after all others: otherwise a younger one could pass for the oldest, and the
-/// entries before it would be missing. Owned by the shard's lane.
+/// A crash may lose some of the newest files. When the index is reopened, it keeps the longest intact sequence from the
+/// oldest file on, and the log is reindexed from the end of that sequence. The oldest file is durable before there is a
+/// second one and is deleted after all others: otherwise a newer file could be mistaken for the oldest, and the entries
+/// before it would be missing. Owned by the shard's lane.
 ///
 /// A merged file replaces several under the name of the first. The files that it covers are deleted once that
 /// name is durable; after a crash the rest of them are recognised by the range that they cover.
 final class RunFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunFiles.class);
 
-    /// Maximum number of files that wait for their force, and so of files that must be written again after the
-    /// process died.
+    /// Maximum number of files that wait for their fsync, and thus of files that must be rewritten after a process
+    /// crash.
     static final int MAX_UNFORCED = 4;
 
     private static final String DRAFT = "merging";
@@ -143,8 +143,8 @@ final class RunFiles implements AutoCloseable {
         return new RunDraft(disk, NEXT, magic, new RunFile.Span(nextSequence, from, to), content);
     }
 
-    /// Writes what is left of the run and adds it. Waits for the force of an older file only if that takes as long as
-    /// gathering a whole run.
+    /// Writes the rest of the run and adds it. Waits for the fsync of an older file only if that takes as long as
+    /// accumulating a whole run.
     RunFile add(RunDraft draft) throws IOException {
         if (runs.size() == 1) forceNow(runs.getFirst());
         if (runs.size() >= MAX_UNFORCED) forceNow(runs.get(runs.size() - MAX_UNFORCED));
@@ -157,7 +157,7 @@ final class RunFiles implements AutoCloseable {
         return run;
     }
 
-    /// Wraps a force whose result no longer matters once the run is deleted.
+    /// Wraps an fsync whose result no longer matters once the run is deleted.
     private Forced settling(RunFile run, Forced.Next next) {
         return Forced.then(
                 () -> {

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An index with its young entries in memory and all others in runs on the disk.
+/// An index with its recent entries in memory and all others in runs on disk.
 ///
-/// Once enough has gathered in memory it is written as the next run; runs are merged as they become many.
+/// Once enough entries have accumulated in memory they are written as the next run; runs are merged as they accumulate.
 abstract class RunIndex implements LogIndex {
     private static final Logger LOG = LoggerFactory.getLogger(RunIndex.class);
 

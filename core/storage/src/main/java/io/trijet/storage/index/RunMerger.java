@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /// Merges many small index files into few large ones, in steps with pauses, so that the number of open files
 /// does not grow with the index.
 ///
-/// The old files are read until the new one is durable. A crash, or any other change of the files meanwhile,
-/// ends the attempt and loses only its work. Owned by the shard's lane.
+/// The old files serve reads until the new one is durable. A crash, or any other change to the files meanwhile, aborts
+/// the merge and loses only its work. Owned by the shard's lane.
 final class RunMerger {
     private static final Logger LOG = LoggerFactory.getLogger(RunMerger.class);
     private static final long STEP_NANOS = 500_000;
@@ -73,13 +73,12 @@ final class RunMerger {
             giveUp();
             context.lane().post(this::look);
         } catch (IOException e) {
-            LOG.warn("merging index files failed, trying again later why={}", e.toString());
+            LOG.warn("merging index files failed, will retry later why={}", e.toString());
             giveUp();
         }
     }
 
-    /// The files from the oldest on, or from the last damaged one, up to those that may still wait for their
-    /// force.
+    /// The files from the oldest on, or from the last damaged one, up to those that may still wait for their fsync.
     private List<RunFile> settled() {
         var found = new ArrayList<RunFile>();
         var all = files.runs();

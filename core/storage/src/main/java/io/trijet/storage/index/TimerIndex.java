@@ -13,16 +13,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The messages of the log that wait for their time, sorted by it.
+/// The index of the log's delayed messages, sorted by due time.
 ///
-/// Fed like `ConsumeQueues`, owned by the shard's lane: with each timer, and with the mark that it is done.
-/// Both come from the log, so every replica knows the same timers.
+/// Updated like `ConsumeQueues` and owned by the shard's lane: it receives each timer, and later the mark that the
+/// timer is done. Both come from the log, so every replica has the same timers.
 ///
-/// What is young is in memory. Once enough has gathered it is written as one sorted run; runs are read as one,
-/// from the first timer that is not done. So expiry looks at what is due and nothing else, and memory does not
-/// grow with the number of timers.
+/// Recent entries are in memory. Once enough have accumulated they are written as one sorted run; the runs are read as
+/// one merged sequence, from the first timer that is not done. Expiry therefore examines only due timers, and memory
+/// does not grow with the number of timers.
 ///
-/// Who delivers takes what is due. A timer that was taken is still pending, until its mark comes from the log.
+/// The code that delivers messages takes the due timers. A timer that was taken remains pending until its mark arrives
+/// from the log.
 public final class TimerIndex extends RunIndex {
     private static final Logger LOG = LoggerFactory.getLogger(TimerIndex.class);
     private static final String DIRECTORY = "timers";
@@ -55,8 +56,8 @@ public final class TimerIndex extends RunIndex {
         restore();
     }
 
-    /// Opens what is on the disk, dropping what did not get there whole. `failed` hears, once, that the disk
-    /// failed: the node must end.
+    /// Opens the runs on disk, dropping incomplete ones. `failed` is notified, once, if the disk fails: the node
+    /// must then stop.
     public static TimerIndex open(StorageContext context, IndexConfig config, Consumer<IOException> failed)
             throws IOException {
         var files = RunFiles.open(context, DIRECTORY, MAGIC, TimerRun::dataBytes, failed);
@@ -305,7 +306,7 @@ public final class TimerIndex extends RunIndex {
     @Override
     public void truncateAfter(long cut) throws IOException {
         if (cut >= position) return;
-        LOG.warn("timer index cut at={} from={}", cut, position);
+        LOG.warn("timer index truncated at={} from={}", cut, position);
         merger.giveUp();
         if (!runs.isEmpty() && runs.getFirst().file().to() > cut) {
             resetTo(Math.min(cut, runs.getFirst().file().from()));

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.index;
 
-/// One timer: when it is due, and the position in the log of the message that it belongs to. Sorted by due time, and
-/// among equal ones in the order of the log.
+/// One timer: its due time, and the log position of its message. Sorted by due time, then in log order.
 public record TimerKey(long dueMillis, long position) implements Comparable<TimerKey> {
     static final TimerKey FIRST = new TimerKey(Long.MIN_VALUE, 0);
     static final TimerKey LAST = new TimerKey(Long.MAX_VALUE, Long.MAX_VALUE);

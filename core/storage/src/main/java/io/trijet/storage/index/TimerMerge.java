@@ -6,8 +6,8 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/// Reads several runs of the timer index as one, in order. A timer and the mark that it is done cancel each other;
-/// what is left are timers, and marks of timers that lie in none of these runs.
+/// Reads several runs of the timer index as one ordered sequence. A timer and the mark that it is done cancel each
+/// other; what remains are timers, and marks for timers that are in none of these runs.
 final class TimerMerge {
     private static final int WINDOW_ENTRIES = 409;
 

@@ -15,8 +15,8 @@ import java.lang.foreign.MemorySegment;
 ///
 /// ¹ negative, as `-1 - position`, for a mark.
 ///
-/// `pending` timers were not done where the run ends in the log, and none of them lies below the floor. The index
-/// began with the log at `begin`.
+/// `pending` is the number of timers that were not done at the log position where the run ends; none of them lies below
+/// the floor. The index started at log position `begin`.
 final class TimerRun {
     static final int BYTES = 20;
     static final int TABLE_BYTES = 40;

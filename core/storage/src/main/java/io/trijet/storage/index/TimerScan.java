@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Goes through all timers of an index, in steps, and finds those whose messages lie below a position of the log.
+/// Scans all timers of an index, in steps, and finds those whose messages lie below a position of the log.
 ///
-/// The index may change between two steps. What is added behind its back lies above that position.
+/// The index may change between two steps. Timers added during the scan lie above that position.
 public final class TimerScan {
     private final TimerIndex index;
     private final long limit;

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Where each topic begins that has a retention of its own: none of its messages in records below is served.
+/// The start position of each topic that has its own retention: none of its messages in earlier records is served.
 ///
-/// Every member learns a start from the same record of the log. Stored like queues without messages, see
-/// `DeletedQueues`: under `(" topic", 0)`, as the position + 1.
+/// Every member learns a start from the same record of the log. Stored like empty queues, see `DeletedQueues`: under
+/// `(" topic", 0)`, as the position + 1.
 public final class TopicStarts {
     /// The topic has no start of its own.
     public static final long OF_THE_LOG = -1;

@@ -3,9 +3,9 @@
 /// and the broker's derived state. The broker adds entries in log order and only below the safe end;
 /// nothing here reads the log.
 ///
-/// Start with `ConsumeQueues`, `KeyIndex` and `TimerIndex`. They keep young entries in memory and write
-/// them as runs (`RunFile`, `RunFiles`): one file for all queues, with the range of the log that it covers,
-/// so that a start knows where to continue. `RunMerger` merges small runs. `Checkpoints` stores the broker's state.
+/// Start with `ConsumeQueues`, `KeyIndex` and `TimerIndex`. They keep recent entries in memory and write them as runs
+/// (`RunFile`, `RunFiles`): one file for all queues, with the range of the log that it covers, so that a restart knows
+/// where to resume. `RunMerger` merges small runs. `Checkpoints` stores the broker's state.
 @NullMarked
 package io.trijet.storage.index;
 

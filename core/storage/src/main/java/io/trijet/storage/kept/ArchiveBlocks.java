@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Blocks of archived files that were read lately, in one file on the disk: those that were not read for longest make
-/// room for others. Owned by the shard's lane, which never waits: what is not here is fetched.
+/// An LRU cache of recently read blocks of archived files, in one file on disk. Owned by the shard's lane, which never
+/// blocks: a missing block is fetched asynchronously.
 ///
-/// After an object could not be read it is left alone for a while, so that nobody asks in a circle.
+/// After an object could not be read, it is not requested again for a while, to avoid a tight retry loop.
 final class ArchiveBlocks {
     static final int BLOCK_BYTES = 1 << 20;
-    /// Blocks after the last one that is wanted which are fetched, too: whoever reads an archive goes on.
+    /// The number of blocks to read ahead of the last requested one, since archives are usually read sequentially.
     static final int AHEAD = 4;
 
     /// The file's name. One that exists is left from the process before.
@@ -63,10 +63,10 @@ final class ArchiveBlocks {
     /// Why an object cannot be read until then.
     private record Refusal(String why, long untilNanos) {}
 
-    /// Bytes of an object that are wanted. What comes after `end` nobody reads in order.
+    /// A requested byte range of an object. Bytes after `end` are not read sequentially.
     record Wanted(String object, long position, long bytes, long end) {}
 
-    /// `whenTold` hears the name of an object of which a block has come, or will not come for now.
+    /// `whenTold` receives the name of an object when one of its blocks has arrived, or cannot be fetched for now.
     ArchiveBlocks(
             StorageContext context,
             ObjectStorage archive,
@@ -102,14 +102,14 @@ final class ArchiveBlocks {
 
     private MemorySegment copy(Wanted wanted) throws IOException {
         var source = file;
-        if (source == null) throw new IOException("nothing was fetched");
+        if (source == null) throw new IOException("no block has been fetched");
         var bytes = MemorySegment.ofArray(new byte[Math.toIntExact(wanted.bytes)]);
         for (long at = 0; at < wanted.bytes; ) {
             long position = wanted.position + at;
             long inBlock = position % BLOCK_BYTES;
             long size = Math.min(wanted.bytes - at, BLOCK_BYTES - inBlock);
             var place = places.get(new Block(wanted.object, position / BLOCK_BYTES));
-            if (place == null) throw new IOException("a block has left");
+            if (place == null) throw new IOException("a block was evicted");
             source.read((long) place * BLOCK_BYTES + inBlock, bytes.asSlice(at, size));
             at += size;
         }
@@ -133,7 +133,7 @@ final class ArchiveBlocks {
             public void came(MemorySegment result) {
                 if (!underWay.remove(block)) return;
                 if (result.byteSize() == bytes) take(block, result);
-                else refuse(block.object, "it ends at " + (position + result.byteSize()));
+                else refuse(block.object, "it ends prematurely at " + (position + result.byteSize()));
                 tellPutOff();
             }
 
@@ -158,7 +158,7 @@ final class ArchiveBlocks {
         try {
             int place = place();
             if (place < 0) {
-                refuse(block.object, "the disk has no room for it");
+                refuse(block.object, "not enough disk space to cache it");
                 return;
             }
             var target = file;
@@ -169,7 +169,7 @@ final class ArchiveBlocks {
             whenTold.accept(block.object);
         } catch (IOException e) {
             close();
-            refuse(block.object, "the disk cannot keep it: " + e.getMessage());
+            refuse(block.object, "cannot cache it on disk: " + e.getMessage());
         }
     }
 
@@ -217,7 +217,7 @@ final class ArchiveBlocks {
             open.close();
             kept.disk().delete(NAME);
         } catch (IOException e) {
-            LOG.warn("closing the file of fetched messages failed why={}", e.toString());
+            LOG.warn("closing the archive cache file failed why={}", e.toString());
         }
     }
 }

@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
-/// A kept file on its way to the archive. It is checked while it is read: of a damaged one there is no object.
+/// A kept file that is being uploaded to the archive. It is verified while it is read, so a damaged file never becomes
+/// an object.
 ///
-/// Made on the shard's lane, then read by one thread at a time. The file may be deleted meanwhile.
+/// Created on the shard's lane, then read by one thread at a time. The file may be deleted meanwhile.
 final class ArchivedContent implements ObjectStorage.Content {
     private final DiskFile file;
     private final KeptShape shape;
@@ -48,7 +49,7 @@ final class ArchivedContent implements ObjectStorage.Content {
             index = new CRC32C();
         }
         if (position != check.position())
-            throw new IOException("read at " + position + " and not in order, at " + check.position());
+            throw new IOException("out-of-order read at " + position + ", expected " + check.position());
         try {
             file.read(position, target);
         } catch (IOException e) {

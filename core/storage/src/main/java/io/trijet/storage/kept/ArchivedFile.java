@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.storage.kept;
 
-/// A kept file that is in the archive, whole, as the object with this name.
+/// A kept file that is stored completely in the archive, as the object with this name.
 ///
-/// `from`, `to` and `checksum` are those of the file, which has `bytes`; `indexChecksum` is that of all that comes
-/// after its records. No message in it is younger than `newestMillis`.
+/// `from`, `to` and `checksum` are those of the file, whose size is `bytes`; `indexChecksum` covers everything after
+/// its records. No message in it is newer than `newestMillis`.
 public record ArchivedFile(
         String object, long from, long to, long bytes, int checksum, int indexChecksum, long newestMillis) {
     public ArchivedFile {

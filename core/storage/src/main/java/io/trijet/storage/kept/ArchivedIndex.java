@@ -11,10 +11,10 @@ import java.lang.foreign.MemorySegment;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Copies the index of one archived file, to be a kept file without records. It is read back from the archive, so a
-/// replica lets its own copy go only after it has seen that the archive has another.
+/// Downloads the index of one archived file as a kept file without records. Because it is read back from the archive, a
+/// replica deletes its own copy only after it has seen that the archive has one.
 ///
-/// Owned by the shard's lane. A crash leaves a file that does not count.
+/// Owned by the shard's lane. A crash leaves a file that is ignored.
 final class ArchivedIndex {
     /// The temporary name of the file.
     static final String NAME = "indexing";
@@ -73,7 +73,7 @@ final class ArchivedIndex {
                 if (isOver) return;
                 try {
                     if (result.byteSize() == bytes) next.accept(result);
-                    else fail("it ends at " + (position + result.byteSize()));
+                    else fail("it ends prematurely at " + (position + result.byteSize()));
                 } catch (IOException e) {
                     diskFailed(e);
                 }
@@ -89,11 +89,11 @@ final class ArchivedIndex {
     private void begin(MemorySegment frame) throws IOException {
         var found = KeptShape.decode(frame, archived.bytes()).filter(this::isIt);
         if (found.isEmpty()) {
-            fail("it is another file");
+            fail("the object holds a different file");
             return;
         }
         if (!log.hasSpare(found.get().indexFileBytes())) {
-            fail("the disk has no room for its index");
+            fail("not enough disk space for its index");
             return;
         }
         kept.disk().delete(NAME);
@@ -148,7 +148,7 @@ final class ArchivedIndex {
     private void named(String name) throws IOException {
         isOver = true;
         outcome.copied(KeptFile.open(kept.disk(), name)
-                .orElseThrow(() -> new IOException("kept/" + name + " is not as it was written")));
+                .orElseThrow(() -> new IOException("kept/" + name + " differs from what was written")));
     }
 
     private void fail(String why) {

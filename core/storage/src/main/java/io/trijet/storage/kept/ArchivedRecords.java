@@ -6,7 +6,7 @@ import io.trijet.storage.record.CorruptRecordException;
 import java.lang.foreign.MemorySegment;
 import java.util.OptionalInt;
 
-/// Records of kept files that have only their index here. Owned by the shard's lane.
+/// The records of kept files of which only the index is stored locally. Owned by the shard's lane.
 interface ArchivedRecords {
     /// For files that are only moved.
     ArchivedRecords NONE = new ArchivedRecords() {

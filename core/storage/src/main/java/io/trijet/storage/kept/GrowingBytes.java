@@ -4,7 +4,7 @@ package io.trijet.storage.kept;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 
-/// Bytes in memory that grow at their end.
+/// A growable byte buffer in memory.
 final class GrowingBytes {
     private static final int FIRST_BYTES = 1 << 10;
 

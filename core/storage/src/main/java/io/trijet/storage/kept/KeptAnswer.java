@@ -3,7 +3,7 @@ package io.trijet.storage.kept;
 
 import java.lang.foreign.MemorySegment;
 
-/// The answer to a member that has kept messages up to a `KeptPoint`, and wants what comes after.
+/// The response to a member that has kept messages up to a `KeptPoint` and requests those that follow.
 public sealed interface KeptAnswer {
     /// Bytes of the next file, from `offset` on. `file` names it among those of the member that answers; it has
     /// `total`.

@@ -27,11 +27,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Kept files that are in the archive: of these a replica has only the index, so offsets, searches and retention need
-/// no network, and records are fetched when they are read.
+/// Kept files that are in the archive. A replica stores only their index, so offsets, searches and retention need no
+/// network, and records are fetched when they are read.
 ///
-/// Owned by the shard's lane. Which files these are is the broker's state, the same on every replica. Each one
-/// replaces its own copies once it has the index from the archive; until then it keeps them, however long that takes.
+/// Owned by the shard's lane. The set of archived files is part of the broker's state, and is the same on every
+/// replica. Each replica replaces its local copies once it has downloaded the index from the archive; until then it
+/// keeps them, however long that takes.
 public final class KeptArchive implements ArchivedRecords {
     private static final Logger LOG = LoggerFactory.getLogger(KeptArchive.class);
     private static final long REST_NANOS = Duration.ofSeconds(10).toNanos();
@@ -104,7 +105,7 @@ public final class KeptArchive implements ArchivedRecords {
     public void reportLost(SortedMap<String, Long> starts) {
         for (var file : kept.files())
             if (file.isArchived() && !isListed(file) && KeptMessages.isServed(file, starts))
-                kept.damage().found(file, "its records are in no object that the archive is known to have");
+                kept.damage().found(file, "no known archive object holds its records");
     }
 
     private void tell(KeptFile file) {
@@ -133,18 +134,18 @@ public final class KeptArchive implements ArchivedRecords {
     public MemorySegment record(KeptFile file, Place place) throws CorruptRecordException {
         var found = find(file);
         if (found.isEmpty())
-            throw new ArchivedRecordException(place.record(), "no object is known that has it", !isKnown);
+            throw new ArchivedRecordException(place.record(), "no known archive object holds it", !isKnown);
         var object = found.get().object();
         if (blocks.isEmpty())
             throw new ArchivedRecordException(
-                    place.record(), "it is archived in " + object + ", and 'archive' is not set on this node", false);
+                    place.record(), "it is archived in " + object + ", but 'archive' is not set on this node", false);
         try {
             var bytes = blocks.get().read(wanted(file, object, place));
             if (bytes.isPresent()) return checked(bytes.get(), object, place);
         } catch (CorruptRecordException e) {
             throw e;
         } catch (IOException e) {
-            blocks.get().refuse(object, "the disk does not give it back: " + e.getMessage());
+            blocks.get().refuse(object, "cannot read it from the disk cache: " + e.getMessage());
         }
         var refusal = blocks.get().refusal(object);
         if (refusal.isEmpty()) awaited.put(object, file);
@@ -171,7 +172,7 @@ public final class KeptArchive implements ArchivedRecords {
         }
     }
 
-    /// Whoever lacks another block reads again, and waits again.
+    /// A reader that lacks another block retries the read, and waits again.
     private void told(String object) {
         var file = awaited.remove(object);
         if (file != null) tell(file);
@@ -182,7 +183,8 @@ public final class KeptArchive implements ArchivedRecords {
         return kept.fileAt(position).filter(KeptFile::isArchived).isPresent();
     }
 
-    /// No message in the record at `position` is younger; empty if it is here, and can tell itself.
+    /// An upper bound on the timestamps of the messages in the record at `position`; empty if the record is local
+    /// and can be read instead.
     public OptionalLong newestMillis(long position) {
         return kept.fileAt(position)
                 .filter(KeptFile::isArchived)
@@ -232,8 +234,8 @@ public final class KeptArchive implements ArchivedRecords {
                 .toList();
     }
 
-    /// Replaces copies by the index of the next archived file that is whole here, or whose index is damaged.
-    /// To be called now and then.
+    /// Replaces local copies with the index of the next archived file that is still complete locally, or whose
+    /// index is damaged. Call periodically.
     public void replaceNext() {
         if (copying != null || archive.isEmpty() || context.clock().nanos() - restUntilNanos < 0) return;
         var here = new TreeSet<Long>();
@@ -268,7 +270,7 @@ public final class KeptArchive implements ArchivedRecords {
             listener.moved(file.topics());
             context.meter().add(StorageMetric.ARCHIVED_FILES_REPLACED, 1);
             LOG.info(
-                    "kept messages are in the archive only from={} to={} object={}",
+                    "kept messages are now only in the archive from={} to={} object={}",
                     archived.from(),
                     archived.to(),
                     archived.object());
@@ -279,7 +281,7 @@ public final class KeptArchive implements ArchivedRecords {
         public void failed(String why) {
             rest();
             context.meter().add(StorageMetric.ARCHIVE_READS_FAILED, 1);
-            LOG.warn("kept messages stay here for now: the archive's {} cannot be read why={}", archived.object(), why);
+            LOG.warn("kept messages remain on the local disk for now: cannot read archive object {} why={}", archived.object(), why);
         }
 
         @Override

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
-/// The kept files of one shard in a backup directory. For a command that waits: each call blocks, and is durable on
+/// The kept files of one shard in a backup directory. For synchronous commands: each call blocks, and is durable on
 /// return.
 ///
 /// A file of the last complete backup stays on the disk even if a newer one replaces it, until `deleteAllBut`: that
@@ -105,7 +105,7 @@ public final class KeptBackup {
                 .sum();
     }
 
-    /// Copies what is missing here of the kept records below `until`. `copied` gets the size of each new file.
+    /// Copies the kept records below `until` that are missing here. `copied` receives the size of each new file.
     ///
     /// It begins with the last file that is here, because the cluster may have written that range again with more
     /// in it.
@@ -127,9 +127,7 @@ public final class KeptBackup {
                         point = new KeptPoint(end(), -1, 0);
                         attempts = 0;
                     } else if (++attempts == MAX_ATTEMPTS) {
-                        throw new IOException("the kept file after position " + point.end()
-                                + " came damaged, or changed while it was read, " + MAX_ATTEMPTS
-                                + " times: /health/ready of the node names damage");
+                        throw new IOException("the kept file after position " + point.end() + " arrived damaged, or changed while it was read, " + MAX_ATTEMPTS + " times: check the node's /health/ready for damage");
                     }
                 }
             }

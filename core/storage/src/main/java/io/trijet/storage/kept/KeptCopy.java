@@ -20,11 +20,10 @@ import java.util.PriorityQueue;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Copies the messages of topics that are kept longer than the log out of its oldest part, in the log's order, into
-/// one file or several.
+/// Copies the messages of topics with a longer retention than the log out of its oldest part, in log order, into one or
+/// more files.
 ///
-/// Owned by the shard's lane. It reads the messages that it copies, and no others: the consume queues tell where
-/// they lie.
+/// Owned by the shard's lane. It reads only the messages that it copies, which it locates through the consume queues.
 final class KeptCopy {
     /// Records of one step, at most.
     private static final int STEP_RECORDS = 1000;
@@ -143,7 +142,7 @@ final class KeptCopy {
         return data + Math.min(4 * data, index) + (1 << 20);
     }
 
-    /// Copies some records; false once the file is to be ended.
+    /// Copies some records; false once the file should be finished.
     boolean step(Clock clock, long untilNanos) throws IOException {
         var out = draft;
         if (out == null) draft = out = new KeptDraft(kept.disk(), from, kept.keyReader());
@@ -198,12 +197,12 @@ final class KeptCopy {
         }
     }
 
-    /// Ends the file, which is to be forced and to be given its name.
+    /// Finishes the file, which must then be fsynced and given its final name.
     DiskFile end() throws IOException {
         var next = cursors.peek();
         long end = next == null ? to : next.entry().record();
         var ended = draft;
-        if (ended == null) throw new IllegalStateException("no file was begun");
+        if (ended == null) throw new IllegalStateException("no file was started");
         draft = null;
         from = end;
         return ended.end(end);

@@ -15,17 +15,17 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The kept files that are known to be damaged, and how far their repair has come.
+/// The kept files that are known to be damaged, and the progress of their repair.
 ///
-/// A damaged file is repaired by writing it again (`MessageKeeper`). If a message in it cannot be read the repair is
-/// *stalled* until copies from another replica are here (`PeerCopies`). A file stays damaged until it is replaced or
-/// deleted, also across a restart: an empty marker file says so.
+/// A damaged file is repaired by rewriting it (`MessageKeeper`). If a message in it cannot be read, the repair is
+/// *stalled* until copies from another replica have arrived (`PeerCopies`). A file stays damaged until it is replaced
+/// or deleted, even across a restart: an empty marker file records that.
 ///
 /// Owned by the shard's lane.
 final class KeptDamage {
     private static final Logger LOG = LoggerFactory.getLogger(KeptDamage.class);
     private static final String MARKER = "damaged-";
-    /// A stalled repair is tried again without new copies, because the unreadable message may have expired.
+    /// A stalled repair is retried even without new copies, because the unreadable message may have expired.
     private static final long RETRY_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final StorageContext context;
@@ -63,7 +63,7 @@ final class KeptDamage {
         for (var name : disk.names()) {
             if (!name.startsWith(MARKER)) continue;
             var file = files.stream().filter(one -> marker(one).equals(name)).findFirst();
-            if (file.isPresent()) found(file.get(), "it was found damaged before this start");
+            if (file.isPresent()) found(file.get(), "it was found damaged in a previous run");
             else disk.delete(name);
         }
     }
@@ -85,7 +85,7 @@ final class KeptDamage {
             if (!disk.exists(marker(file))) disk.replace(marker(file), MemorySegment.ofArray(new byte[0]));
         } catch (IOException e) {
             // After a restart the scrubber finds it again.
-            LOG.warn("noting the damage of a kept file failed file={} why={}", file.path(), e.toString());
+            LOG.warn("recording the damage of a kept file failed file={} why={}", file.path(), e.toString());
         }
     }
 
@@ -121,7 +121,7 @@ final class KeptDamage {
         mark(file).stalledNanos = context.clock().nanos();
     }
 
-    /// Copies of records in `[from, to)` have come.
+    /// Copies of records in `[from, to)` have arrived.
     void resume(long from, long to) {
         for (var file : damaged()) if (file.from() < to && from < file.to()) mark(file).isStalled = false;
     }

@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
 
 /// Writes a new kept file. Its index is in memory until `end`, so its size must be bounded.
 ///
-/// The file counts once it was forced and has its name. Owned by the shard's lane.
+/// The file is valid once it has been fsynced and has its final name. Owned by the shard's lane.
 final class KeptDraft {
     /// The file's temporary name: one that exists is left from a failed attempt.
     static final String NAME = "writing";
@@ -126,8 +126,8 @@ final class KeptDraft {
         return next.byteSize() > 0;
     }
 
-    /// Writes the rest of the index: everything that is kept of the records below `to` is here. To be forced, and
-    /// named.
+    /// Writes the rest of the index: the file holds everything that is kept of the records below `to`. It must then
+    /// be fsynced and named.
     DiskFile end(long to) throws IOException {
         write(keys.blocks());
         write(places.bytes());

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives kept files to another replica, and takes them: whole files, one after the other, from the oldest on.
+/// Sends kept files to another replica, and receives them: whole files, one after another, oldest first.
 ///
-/// Owned by the shard's lane. A file that was taken counts once it is durable, so after a crash the next piece that
-/// is asked for begins the file that was not finished. For a repair, files are taken as `PeerCopies` instead.
+/// Owned by the shard's lane. A received file is valid once it is durable, so after a crash the transfer restarts at
+/// the beginning of the unfinished file. For a repair, files are received as `PeerCopies` instead.
 public final class KeptExchange {
     private static final Logger LOG = LoggerFactory.getLogger(KeptExchange.class);
     /// The temporary name of a file that is being taken.
@@ -82,7 +82,7 @@ public final class KeptExchange {
         final KeptAnswer.Piece first;
         final DiskFile file;
         final KeptCheck check;
-        /// Its force closes the file.
+        /// The file is closed when its fsync completes.
         boolean isEnding;
 
         Taking(KeptAnswer.Piece first, DiskFile file) {
@@ -143,7 +143,7 @@ public final class KeptExchange {
         }
     }
 
-    /// True if this member cannot tell which record it has there.
+    /// True if this member cannot determine which record it has there.
     private boolean isDamagedAt(long position) {
         return kept.fileAt(position).filter(kept.damage()::has).isPresent();
     }
@@ -169,7 +169,7 @@ public final class KeptExchange {
         take(piece, new Purpose.Repair(range), outcome);
     }
 
-    /// The copies from one member are here: the repair is tried again.
+    /// The copies from one member have arrived: the repair is retried.
     public void copiesTaken(Damaged range) {
         kept.damage().resume(range.from, range.to);
     }
@@ -249,9 +249,9 @@ public final class KeptExchange {
         kept.clear();
     }
 
-    /// Takes a piece of the file that comes after the position `from`. A damaged one counts only if `isLastChance`:
-    /// most of it can be read, and it is recorded as damaged. Tells the outcome at once, or when a whole file is
-    /// durable.
+    /// Receives a piece of the file that follows the position `from`. A damaged file is accepted only if
+    /// `isLastChance`: most of it can be read, and it is recorded as damaged. Reports the outcome immediately, or
+    /// when a whole file is durable.
     public void take(KeptAnswer.Piece piece, long from, boolean isLastChance, Consumer<Taken> outcome)
             throws IOException {
         take(piece, new Purpose.Replace(from, isLastChance), outcome);
@@ -336,12 +336,12 @@ public final class KeptExchange {
 
     private void add(String name, long from, Optional<String> fault) throws IOException {
         var file = KeptFile.open(kept.disk(), name)
-                .orElseThrow(() -> new IOException("kept/" + name + " is not as it was written"));
+                .orElseThrow(() -> new IOException("kept/" + name + " differs from what was written"));
         kept.add(file, Math.min(from, file.from()));
-        fault.ifPresent(why -> kept.damage().found(file, "it came damaged from every member: " + why));
+        fault.ifPresent(why -> kept.damage().found(file, "it arrived damaged from every member: " + why));
         takenTo = file.to();
         shard.taken(file.topics());
-        LOG.info("kept messages taken from={} to={} bytes={} file={}", file.from(), file.to(), file.bytes(), name);
+        LOG.info("kept messages received from={} to={} bytes={} file={}", file.from(), file.to(), file.bytes(), name);
     }
 
     /// What is being taken is void.

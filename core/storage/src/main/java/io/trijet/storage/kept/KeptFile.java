@@ -30,15 +30,15 @@ import org.slf4j.LoggerFactory;
 ///  ├ frame 64 ┼ records … ┼ keys … ┼ places … ┼ entries … ┼ table … ┼ table … ┼ frame 64 ┤
 /// ```
 ///
-/// Records are as they were in the log, in its order. A place is a record's position in the log and among the
-/// records here, 8 bytes each. Keys (`KeptKeys`) lead to places; older files have none, and are written again.
-/// Entries are those of the consume queues (`EntryLayout`), queue by queue as the table (`QueueTable`) lists them,
-/// with the size of their messages where other tables have a checksum. Records, keys, entries and table have
-/// checksums of their own, and a wrong place shows by the record that is there. Without frame or table nobody would
-/// know what is missing, so both are there twice. The whole crc covers all between the frames: for members that
-/// receive a copy.
+/// Records are stored exactly as in the log, in log order. A place is a record's position in the log and among the
+/// records of this file, 8 bytes each. Keys (`KeptKeys`) point to places; older files have no keys, and are rewritten.
+/// Entries are those of the consume queues (`EntryLayout`), queue by queue as the table (`QueueTable`) lists them, with
+/// the size of their messages where other tables have a checksum. Records, keys, entries and table have their own
+/// checksums, and a wrong place is detected from the record that it points to. Without the frame or the table it would
+/// be unknown what is missing, so both are stored twice. The whole-file CRC covers everything between the frames, for
+/// members that receive a copy.
 ///
-/// Where the records are in the archive the file has all but them.
+/// If the records are in the archive, the file holds everything except them.
 ///
 /// Owned by the shard's lane.
 final class KeptFile {
@@ -277,13 +277,13 @@ final class KeptFile {
                 long end = place + 1 < shape.places() ? place(place + 1, Long.BYTES) : shape.dataBytes();
                 long record = place(place, 0);
                 if (at < 0 || end <= at || end > shape.dataBytes())
-                    throw new CorruptRecordException(position, "its place in kept/" + name + " is damaged");
+                    throw new CorruptRecordException(position, "its location in kept/" + name + " is damaged");
                 if (position < record + end - at) {
                     if (isArchived()) return archive.record(this, new ArchivedRecords.Place(record, at, end - at));
                     var bytes = read(file(), KeptShape.BYTES + at, end - at);
                     var reader = RecordReader.verifying(bytes, record);
                     if (!reader.next() || reader.size() != end - at)
-                        throw new CorruptRecordException(position, "its place in kept/" + name + " is damaged");
+                        throw new CorruptRecordException(position, "its location in kept/" + name + " is damaged");
                     return bytes;
                 }
             }
@@ -292,7 +292,7 @@ final class KeptFile {
         } catch (IOException e) {
             throw new CorruptRecordException(position, "kept/" + name + " cannot be read: " + e);
         }
-        throw new CorruptRecordException(position, "it is not kept");
+        throw new CorruptRecordException(position, "it is not among the kept records");
     }
 
     /// False if no record here has the byte at `position`. Places have no checksum, so that is believed only if the

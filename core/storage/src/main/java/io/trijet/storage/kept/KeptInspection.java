@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Checks the kept files of a stopped node or of a backup, and changes nothing. Blocks.
+/// Checks the kept files of a stopped node or of a backup without modifying them. Blocking.
 public final class KeptInspection {
     private KeptInspection() {}
 

@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Finds kept messages by key, file by file. A search that meets damage fails, rather than return less.
+/// Finds kept messages by key, file by file. A search that encounters damage fails rather than return incomplete
+/// results.
 ///
 /// Owned by the shard's lane.
 final class KeptKeySearch implements OlderKeys {

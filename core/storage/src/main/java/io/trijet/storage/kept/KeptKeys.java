@@ -16,7 +16,7 @@ import java.util.List;
 ///  ├ key 8 … ┼ per block: first key 8, crc of the block 4 … ┼ crc of the last part 4 ┤
 /// ```
 ///
-/// A search reads the list of blocks, and mostly one of them.
+/// A search reads the list of blocks, and usually a single block.
 final class KeptKeys {
     /// Keys of a block.
     static final int BLOCK = 2048;

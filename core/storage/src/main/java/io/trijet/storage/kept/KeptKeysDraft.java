@@ -10,8 +10,8 @@ import java.util.zip.CRC32C;
 
 /// The keys of a kept file that is being written, as `KeptKeys` reads them.
 ///
-/// They are in memory, in groups by their first bits, until all are known. Then each group is sorted and leaves by
-/// itself, so that the lane can do other work in between.
+/// They are held in memory, partitioned by their first bits, until all are known. Then each partition is sorted and
+/// emitted separately, so that the lane can do other work in between.
 final class KeptKeysDraft {
     private static final int GROUPS = 256;
     private static final int GROUP_SHIFT = 55;
@@ -44,7 +44,7 @@ final class KeptKeysDraft {
         count++;
     }
 
-    /// The next keys in order; empty if all have left.
+    /// The next keys in order; empty once all have been emitted.
     MemorySegment next() {
         while (left < GROUPS && counts[left] == 0) left++;
         if (left == GROUPS) return NOTHING;

@@ -22,10 +22,10 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.ToLongFunction;
 
-/// The messages of topics that are kept longer than the log, in the files of `kept/`.
+/// The messages of topics with a longer retention than the log, in the files of `kept/`.
 ///
-/// Owned by the shard's lane. The files cover ranges of the log, oldest first and without overlap: what a younger
-/// file has counts. So a range may be written again after a crash. A file with a younger one in its middle is listed
+/// Owned by the shard's lane. The files cover ranges of the log, oldest first and without overlap: a newer file takes
+/// precedence, so a range may be rewritten after a crash. A file with a newer one in the middle of its range is listed
 /// twice, for the part before and the part after.
 public final class KeptMessages implements OlderRecords, AutoCloseable {
     static final String DIRECTORY = "kept";
@@ -94,8 +94,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     private void deleteIfReplaced(String name) throws IOException {
         var shape = KeptFile.frame(disk, name);
         if (shape.isEmpty() || !isCoveredByYounger(shape.get(), name))
-            throw new IOException("the file " + DIRECTORY + "/" + name
-                    + " is damaged, with messages of topics that are kept longer than the log. "
+            throw new IOException("the file " + DIRECTORY + "/" + name + " is damaged; it holds messages of topics with a longer retention than the log. "
                     + DataDirectory.REPLACEMENT);
         disk.delete(name);
     }
@@ -335,7 +334,7 @@ public final class KeptMessages implements OlderRecords, AutoCloseable {
     @Override
     public MemorySegment record(long position) throws CorruptRecordException {
         int number = fileOf(position);
-        if (number < 0) throw new CorruptRecordException(position, "it is not kept");
+        if (number < 0) throw new CorruptRecordException(position, "it is not among the kept records");
         var file = files.get(number);
         try {
             use(file);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Writes the kept files of a backup into the directory of a shard that is being restored. Blocks.
+/// Writes the kept files of a backup into the directory of a shard that is being restored. Blocking.
 ///
 /// The new cluster assigns the positions and queue offsets from the end of its log on, so no kept record may lie there.
 public final class KeptRestore {

@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Finds damage in kept files by their checksums: in the steps that the log's scrubber takes, and in what is read for
-/// other members anyway.
+/// Detects damage in kept files by their checksums: in the steps of the log's scrubber, and in data that is being read
+/// for other members anyway.
 ///
 /// Owned by the shard's lane.
 final class KeptScrub implements ScrubbedFiles {
@@ -105,8 +105,8 @@ final class KeptScrub implements ScrubbedFiles {
                 .ifPresent(why -> kept.damage().found(file, why));
     }
 
-    /// These bytes of the file, from `offset` on, are about to be sent. Members read a file in order, so its damage is
-    /// known before its last piece leaves.
+    /// These bytes of the file, from `offset` on, are about to be sent. Members read a file sequentially, so any
+    /// damage is known before its last piece is sent.
     void sending(KeptFile file, long offset, MemorySegment bytes) {
         if (offset == 0) transfers.computeIfAbsent(file.name(), _ -> new KeptCheck(file.bytes()));
         var check = transfers.get(file.name());

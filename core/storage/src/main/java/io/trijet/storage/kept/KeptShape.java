@@ -8,15 +8,15 @@ import io.trijet.storage.index.EntryLayout;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
-/// The frame of a kept file, which says where everything is.
+/// The frame of a kept file, which describes its layout.
 ///
 /// ```
 ///  0      4     8      16   24           32       40        48            52          56          60
 ///  ├ mark ┼ crc ┼ from ┼ to ┼ data bytes ┼ places ┼ entries ┼ table bytes ┼ table crc ┼ whole crc ┼ keys + 1 ┤
 /// ```
 ///
-/// Files without an index of keys have 0 there: `keys` is -1 then. A file whose records are in the archive has the same
-/// frames and no data bytes (`KeptArchive`).
+/// Files without a key index have 0 in that field, and `keys` is then -1. A file whose records are in the archive has
+/// the same frames and no data bytes (`KeptArchive`).
 record KeptShape(
         long from,
         long to,

@@ -3,10 +3,10 @@ package io.trijet.storage.kept;
 
 import java.util.List;
 
-/// Decides which kept files are written again: what is left of one whose topics have different times and are mostly
-/// too old, neighbours that are small, which become one, and those without an index of keys. Pure.
+/// Decides which kept files are compacted: a file whose topics have different retention periods and have mostly
+/// expired, small adjacent files, which are merged, and files without a key index. Pure.
 ///
-/// So the files take less than twice the size of what is served, and a message is written a few times at most.
+/// The files therefore take less than twice the size of the live data, and a message is written at most a few times.
 final class KeptWaste {
     /// So many small neighbours become one.
     static final int NEIGHBOURS = 8;

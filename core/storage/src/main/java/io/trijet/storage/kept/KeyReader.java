@@ -9,12 +9,12 @@ public interface KeyReader {
     /// For files that are only moved.
     KeyReader NONE = (_, _, _) -> {};
 
-    /// Hears of a key, as the key index has it, of the message at `position`.
+    /// Receives a key of the message at `position`, in the form that the key index uses.
     @FunctionalInterface
     interface Listener {
         void key(String key, long position, long storeMillis);
     }
 
-    /// Tells of each key of each message in a record's payload, which lies at `position` in the log.
+    /// Reports each key of each message in a record's payload, which lies at `position` in the log.
     void read(MemorySegment payload, long position, Listener listener);
 }

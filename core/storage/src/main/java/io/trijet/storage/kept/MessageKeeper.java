@@ -25,12 +25,13 @@ import org.slf4j.LoggerFactory;
 /// Keeps messages that must outlive the log: copies them to `kept/` before retention deletes their segments.
 ///
 /// Owned by the shard's lane. What is kept follows from the log alone: the messages of every topic whose start
-/// (`TopicStarts`) lies below the log's. So all replicas keep the same. A part of the log is deleted only after its
-/// copies are durable, names included; a crash before that costs another copy.
+/// (`TopicStarts`) lies below the log's start. All replicas therefore keep the same messages. A part of the log is
+/// deleted only after its copies are durable, including their file names; after a crash before that point they are
+/// copied again.
 public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MessageKeeper.class);
 
-    /// The lane copies for so long, and then does other work for at least as long as `PAUSE_NANOS`.
+    /// The lane copies for this long, and then does other work for at least `PAUSE_NANOS`.
     private static final long STEP_NANOS = Duration.ofNanos(500_000).toNanos();
 
     private static final long PAUSE_NANOS = Duration.ofMillis(2).toNanos();
@@ -213,7 +214,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         });
     }
 
-    /// Writes a damaged file again, from what is sound in it and in the copies from other replicas.
+    /// Rewrites a damaged file from its intact parts and from the copies of other replicas.
     private void repair() throws IOException {
         if (copying != null || !mayRepair || !knowsTopics()) return;
         // A file from another member may reach further than the queues, which say what is copied.
@@ -261,8 +262,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 context.meter().add(StorageMetric.KEPT_PUT_OFF, 1);
                 if (!isFullTold)
                     LOG.error(
-                            "the disk has no room for messages that are kept longer than the log, which is not deleted"
-                                    + " meanwhile: free some space, or lower the retention of topics");
+                            "not enough disk space for messages with a longer retention than the log, so log" + " deletion is paused: free some space, or lower the retention of topics");
                 isFullTold = true;
                 drop();
             } else if (copy.step(context.clock(), context.clock().nanos() + STEP_NANOS)) {
@@ -289,8 +289,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         // Damage in a kept file was recorded where it was read.
         if (!(damage instanceof ArchivedRecordException) && damage.position() >= log.startPosition()) {
             LOG.warn(
-                    "nothing is deleted from the log until a damaged record is kept, which other replicas may have; if"
-                            + " none has it, lower the retention of its topic why={}",
+                    "log deletion is paused until a damaged record can be copied to kept/; other replicas" + " may have it. If none does, lower the retention of its topic why={}",
                     damage.getMessage());
             log.suspect(damage.position());
             if (unreadable < log.startPosition()) unreadable = damage.position();
@@ -325,7 +324,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
 
     private void named(KeptCopy copy, String name, Runnable whenDone) throws IOException {
         var file = KeptFile.open(kept.disk(), name)
-                .orElseThrow(() -> new IOException("kept/" + name + " is not as it was written"));
+                .orElseThrow(() -> new IOException("kept/" + name + " differs from what was written"));
         kept.add(file);
         queues.olderChanged(file.topics());
         isFullTold = false;

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Kept files of other replicas that are here for a repair. What a damaged file cannot return is read from them.
+/// Kept files fetched from other replicas for a repair. Data that cannot be read from a damaged file is read from them.
 ///
-/// They never replace a file: they may begin and end elsewhere, have other topics, or be damaged themselves. Each
-/// record and each index entry has a checksum of its own, so one sound copy of each is enough. They are temporary, and
-/// a start deletes them.
+/// They never replace a file: they may cover a different range, have other topics, or be damaged themselves. Each
+/// record and each index entry has its own checksum, so one intact copy of each is enough. They are temporary, and are
+/// deleted at startup.
 ///
 /// Owned by the shard's lane.
 final class PeerCopies {

@@ -3,7 +3,7 @@ package io.trijet.storage.record;
 
 import java.io.IOException;
 
-/// Thrown if bytes are not a sound record, or not the record that belongs at this position.
+/// Thrown if bytes are not an intact record, or not the record that belongs at this position.
 public class CorruptRecordException extends IOException {
     private static final long serialVersionUID = 1;
 

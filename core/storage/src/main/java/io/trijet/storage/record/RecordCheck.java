@@ -20,9 +20,9 @@ public final class RecordCheck {
     public static Optional<String> header(MemorySegment bytes, long offset, long room, long position) {
         if (room < RecordLayout.HEADER_BYTES) return Optional.of("only " + room + " bytes are left for a header");
         int length = RecordLayout.length(bytes, offset);
-        if (length < RecordLayout.HEADER_BYTES) return Optional.of("length " + length + " is below the header's 32");
+        if (length < RecordLayout.HEADER_BYTES) return Optional.of("length " + length + " is less than the header size of 32");
         if (RecordLayout.aligned(length) > room)
-            return Optional.of("length " + length + " with " + room + " bytes left");
+            return Optional.of("length " + length + " exceeds the " + room + " bytes left");
         long claimed = RecordLayout.position(bytes, offset);
         if (claimed != position) return Optional.of("it claims position " + claimed);
         int kind = RecordLayout.kind(bytes, offset);
@@ -32,7 +32,7 @@ public final class RecordCheck {
 
     /// The message for a record whose checksum is wrong.
     public static String wrongChecksum(int stored, int computed) {
-        return "checksum " + hex(stored) + " in the header, " + hex(computed) + " over its bytes";
+        return "checksum mismatch: " + hex(stored) + " in the header, " + hex(computed) + " computed";
     }
 
     static Optional<String> wrongChain(int stored, int expected) {

@@ -14,10 +14,10 @@ import java.util.zip.CRC32C;
 ///  ├ length ┼─ crc ──┼ previous ┼ kind ┼ reserved ┼ position ┼─ term ─┼ payload … ┼ zeros to 8 bytes ┤
 /// ```
 ///
-/// `length` counts header and payload, without the zeros that align the next record. `crc` is a CRC-32C over
-/// all of the record but itself, the aligning zeros included. `previous` is the crc of the record before, for
-/// the first record of a log the chain's first value (`LogIdentity`). So a record proves its position and its
-/// predecessor: old bytes of a reused file, misdirected writes and remains of a cut tail do not fit.
+/// `length` counts header and payload, without the zeros that align the next record. `crc` is a CRC-32C over the whole
+/// record except itself, including the alignment zeros. `previous` is the crc of the preceding record, or for the first
+/// record of a log the chain's initial value (`LogIdentity`). A record therefore proves its position and its
+/// predecessor: stale bytes of a reused file, misdirected writes and remains of a truncated tail do not match.
 public final class RecordLayout {
     public static final int HEADER_BYTES = 32;
     public static final int ALIGNMENT = 8;

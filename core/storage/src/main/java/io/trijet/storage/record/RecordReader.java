@@ -8,8 +8,8 @@ import java.util.zip.CRC32C;
 
 /// Iterates over records in memory, oldest first, without allocating.
 ///
-/// Always checks that each record is whole, of a known kind and at the position in its header. `verifying`
-/// also checks each checksum and the record chain. Owned by its caller.
+/// Always checks that each record is complete, of a known kind and at the position in its header. `verifying` also
+/// checks each checksum and the record chain. Owned by its caller.
 ///
 /// ```java
 /// try (var view = log.view(position, maxBytes)) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The records of the commit log as bytes. Start with `RecordLayout`, then `RecordReader` and `RecordWriter`.
-/// Knows no files: members also exchange records in this layout.
+/// The byte layout of the commit log's records. Start with `RecordLayout`, then `RecordReader` and `RecordWriter`.
+/// Independent of files: members also exchange records in this layout.
 @NullMarked
 package io.trijet.storage.record;
 
