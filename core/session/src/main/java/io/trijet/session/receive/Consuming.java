@@ -93,7 +93,7 @@ public record Consuming(BrokerRequests broker, Renewals renewals) {
     }
 
     private static Status invalid(String handle) {
-        return Statuses.of(Code.INVALID_RECEIPT_HANDLE, "'" + handle + "' is not a valid receipt handle");
+        return Statuses.of(Code.INVALID_RECEIPT_HANDLE, "invalid receipt handle '" + handle + "'");
     }
 
     public void changeTime(ChangeInvisibleDurationRequest request, Call call) {

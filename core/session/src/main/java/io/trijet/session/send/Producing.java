@@ -143,7 +143,7 @@ public final class Producing {
     public void endTransaction(EndTransactionRequest request, Call call) {
         var id = TransactionId.read(request.getTransactionId());
         if (id.isEmpty()) {
-            call.reject(Code.INVALID_TRANSACTION_ID, "'" + request.getTransactionId() + "' is not a valid transaction id");
+            call.reject(Code.INVALID_TRANSACTION_ID, "invalid transaction id '" + request.getTransactionId() + "'");
             return;
         }
         int outcome = switch (request.getResolution()) {
