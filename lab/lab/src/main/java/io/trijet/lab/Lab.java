@@ -59,8 +59,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// One lab, assembled: its directory held, its HTTP open, its nodes under supervision. Closing it stops all of
-/// them.
+/// A running lab: it locks its directory, serves HTTP and supervises its nodes. Closing it stops all of them.
 public final class Lab implements AutoCloseable {
     /// Below the data directory: what other clusters keep while they run.
     private static final String OTHERS = "other-clusters";
@@ -220,10 +219,10 @@ public final class Lab implements AutoCloseable {
             channel.close();
             throw new ClusterException(
                     data + " is in use by another lab",
-                    "stop that one, or start a second cluster with --data DIR and --first-port N");
+                    "stop that lab, or start a second cluster with --data DIR and --first-port N");
         } catch (IOException e) {
             throw new ClusterException(
-                    data + " cannot be used: " + e.getMessage(), "choose another place with --data DIR", e);
+                    data + " cannot be used: " + e.getMessage(), "choose another directory with --data DIR", e);
         }
     }
 
@@ -255,7 +254,7 @@ public final class Lab implements AutoCloseable {
         cluster.supervisor().start(plan.nodes(), patience);
         if (balancer.isPresent() && !balancer.get().awaitKnown(plan.nodes(), BALANCER_READY))
             throw new ClusterException(
-                    "the nodes do not tell the load balancer their ports", "start without it: --no-balancer");
+                    "the nodes did not report their ports to the load balancer", "start without the load balancer: --no-balancer");
         return plan;
     }
 
@@ -286,7 +285,7 @@ public final class Lab implements AutoCloseable {
             if (balancer.isPresent()) balancer.get().close();
             NodeFaults.restoreAll(directory.path());
         } catch (IOException | ClusterException e) {
-            throw new IllegalStateException("not everything of the lab could be closed: " + e.getMessage(), e);
+            throw new IllegalStateException("the lab could not be closed completely: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             // The nodes notice by themselves when this process is gone.
             Thread.currentThread().interrupt();

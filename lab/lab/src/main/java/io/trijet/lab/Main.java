@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/// `trijet up` and `trijet lab`: both run until Ctrl-C.
+/// The commands `trijet up` and `trijet lab`. Both run until Ctrl-C.
 @Command(
         name = "trijet",
         mixinStandardHelpOptions = true,
@@ -49,48 +49,47 @@ public final class Main {
         @Option(
                 names = "--data",
                 paramLabel = "DIR",
-                description = "where everything is kept (default: ${DEFAULT-VALUE})")
+                description = "data directory (default: ${DEFAULT-VALUE})")
         Path data = Path.of("data");
 
-        @Option(names = "--fresh", description = "discard the cluster that lies in the data directory")
+        @Option(names = "--fresh", description = "discard the existing cluster in the data directory")
         boolean fresh;
 
         @Option(
                 names = "--first-port",
                 paramLabel = "PORT",
                 description =
-                        "take a block of " + PortBlock.SIZE
-                                + " ports from here instead of 8070 (lab, HTTP), 8081 (gRPC), 9876 (name servers), 10911 (brokers)")
+                        "use a block of " + PortBlock.SIZE + " ports starting at PORT instead of 8070 (lab, HTTP), 8081 (gRPC), 9876 (name servers)," + " 10911 (brokers)")
         Optional<Integer> firstPort = Optional.empty();
 
         @Option(
                 names = "--listen",
                 paramLabel = "ADDRESS",
                 description =
-                        "where the lab's HTTP listens (default: ${DEFAULT-VALUE}); others than loopback need --users or a token")
+                        "listen address of the lab's HTTP server (default: ${DEFAULT-VALUE}); a non-loopback" + " address requires --users or a token")
         String listen = NodePlan.HOST;
 
         @Option(
                 names = "--token-file",
                 paramLabel = "FILE",
-                description = "a file with the token (at least 16 characters) that every caller of the lab must give")
+                description = "file with the token (at least 16 characters) that every request to the lab must present")
         Optional<Path> tokenFile = Optional.empty();
 
         @Option(
                 names = {"--broker-names", "--groups"},
                 paramLabel = "N",
-                description = "broker names of a new cluster, in mode raft")
+                description = "number of broker names in a new cluster, in mode raft")
         Optional<Integer> groups = Optional.empty();
 
-        @Option(names = "--no-watchdog", description = "do not kill a node whose event loop has stopped answering")
+        @Option(names = "--no-watchdog", description = "do not kill a node whose event loop has stopped responding")
         boolean noWatchdog;
 
-        @Option(names = "--no-restart", description = "do not start a node again that died by itself")
+        @Option(names = "--no-restart", description = "do not restart a node that crashed")
         boolean noRestart;
 
         @Option(
                 names = "--no-faults",
-                description = "let the members talk to each other directly: nothing between them can be cut or delayed")
+                description = "connect the nodes to each other directly; network faults cannot be injected")
         boolean noFaults;
 
         @Mixin
@@ -98,8 +97,8 @@ public final class Main {
 
         Lab open(ClusterPlan.Flush flush, Optional<OneAddress> oneAddress)
                 throws ClusterException, InterruptedException {
-            // The official client logs through its own copy of logback: next to the nodes' logs, and only what
-            // matters.
+            // The official client logs through its own shaded logback. Put its log next to the nodes' logs,
+            // and keep only what matters.
             System.setProperty(
                     "rocketmq.log.root", data.resolve("logs").toAbsolutePath().toString());
             System.setProperty("rocketmq.log.level", "warn");
@@ -137,7 +136,7 @@ public final class Main {
     @Command(
             name = "up",
             header = "Start a cluster on this machine, and the lab on http://localhost:8070",
-            description = "Starts a cluster on this machine, and the lab that watches it, until Ctrl-C.")
+            description = "Starts a cluster on this machine and the lab that monitors it. Runs until Ctrl-C.")
     static final class Up implements Callable<Integer> {
         @Mixin
         Place place = new Place();
@@ -145,22 +144,22 @@ public final class Main {
         @Option(
                 names = "--mode",
                 paramLabel = "MODE",
-                description = "single, async, sync or raft (default: what the data directory holds, or raft)")
+                description = "single, async, sync or raft (default: the mode of the existing cluster, or raft)")
         Optional<String> mode = Optional.empty();
 
-        @Option(names = "--nodes", paramLabel = "N", description = "how many nodes (default: 1 in single, else 3)")
+        @Option(names = "--nodes", paramLabel = "N", description = "number of nodes (default: 1 in mode single, otherwise 3)")
         Optional<Integer> nodes = Optional.empty();
 
         @Option(
                 names = "--flush",
                 paramLabel = "WHEN",
                 description =
-                        "sync: a message counts once it is forced to the disk; async: once it is written (default: sync)")
+                        "sync: acknowledge a message after fsync; async: after it is written (default: sync)")
         Optional<ClusterPlan.Flush> flush = Optional.empty();
 
         @Option(
                 names = "--no-balancer",
-                description = "mode raft: let routes name the nodes, and not one address that leads to all")
+                description = "mode raft: advertise each node's address in routes instead of one load balancer address")
         boolean noBalancer;
 
         /// Kept for as long as the process runs.
@@ -237,9 +236,9 @@ public final class Main {
     /// `trijet lab`.
     @Command(
             name = "lab",
-            header = "Start the lab alone, or show a classic mistake (lab bug 1..5)",
+            header = "Start the lab without nodes, or demonstrate a classic bug (lab bug 1..5)",
             subcommands = BugCommand.class,
-            description = "Starts the lab with no node: build the cluster step by step with its HTTP endpoints.")
+            description = "Starts the lab without nodes. Build the cluster step by step with the lab's HTTP" + " endpoints.")
     static final class Empty implements Callable<Integer> {
         @Mixin
         Place place = new Place();
@@ -257,7 +256,7 @@ public final class Main {
     private static void closeAtExit(Lab lab) {
         Runnable stop = () -> {
             lab.close();
-            System.err.println("trijet: stopped; the data stays for the next start");
+            System.err.println("trijet: stopped; the data is kept for the next start");
         };
         Runtime.getRuntime().addShutdownHook(new Thread(stop, "close-lab"));
     }

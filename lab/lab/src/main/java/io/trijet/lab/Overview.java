@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Text for the person at the terminal once the lab is up: where everything is, and what to type next. Pure.
+/// The text printed to the terminal once the lab is up: addresses, and the commands to try next. Pure.
 ///
-/// `url` is where the lab answers; `tokenFile` is the file with the lab's token, if it wants one: what is to be typed
-/// reads it there. `security` is the cluster's.
+/// `url` is the lab's address. `tokenFile` is the file with the lab's token, if it requires one; the suggested commands
+/// read the token from there. `security` is the cluster's security setup.
 record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) {
     private static final List<String> STEPS =
             List.of("sendMessage?count=1000", "syncProgress", "stopMaster", "leaderStatus", "verifyData");
 
-    /// `leaders` tells for each group who leads it; a group that nobody leads is missing.
+    /// `leaders` maps each shard to its leader; a shard without a leader is absent.
     String cluster(ClusterPlan plan, Optional<OneAddress> oneAddress, Map<String, String> leaders, double seconds) {
         var text = new StringBuilder(String.format(
                 Locale.ROOT,
@@ -43,7 +43,7 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
             text.append(
                     String.format(row, node.name(), roles.get(i), node.brokerAddress(), node.namesrvAddress(), http));
         }
-        if (oneAddress.isPresent()) text.append("\nA load balancer leads to all nodes.");
+        if (oneAddress.isPresent()) text.append("\nA load balancer forwards to all nodes.");
         text.append("\nRocketMQ clients, version 5: endpoints   = "
                 + oneAddress.map(OneAddress::grpcEndpoint).orElse(plan.grpcEndpoints()));
         text.append("\nRocketMQ clients, remoting:  namesrvAddr = "
@@ -75,8 +75,7 @@ record Overview(String url, Optional<Path> tokenFile, ClusterSecurity security) 
 
     /// A lab without nodes.
     String empty() {
-        return "The lab is on " + url + " with no node running. Next:\n\n  " + curl("startMaster") + "\n  "
-                + curl("startSlave") + "\n\nCtrl-C stops everything.\n";
+        return "The lab is at " + url + " with no node running. Next:\n\n  " + curl("startMaster") + "\n  " + curl("startSlave") + "\n\nCtrl-C stops everything.\n";
     }
 
     private String curl(String step) {

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The lab: the control plane that supervises node processes on this machine, sends, breaks, and verifies.
+/// The lab: a control plane that supervises node processes on this machine, sends messages, injects faults, and
+/// verifies the result.
 ///
-/// Start with `Main`, then `Lab` (assembly). Its packages, each using only those before it:
+/// Start with `Main`, then `Lab`, which wires the parts together. Each package depends only on those listed before it:
 ///
-/// - `http`: who may call, how requests are read and answers written
-/// - `watch`: how the cluster stands and what happened, as rules
-/// - `traffic`: sending, remembering what was acknowledged, and comparing it with what the replicas hold
-/// - `operation`: what takes its time, such as commands that bring clusters of their own
-/// - `cluster`: which node runs, and why not; the learner's session
-/// - `fault`: breaking and healing
-/// - `api`: the endpoints, the stream of events, and the thread that looks at the cluster for them
+/// - `http`: access control, request parsing and response writing
+/// - `watch`: rules that derive the cluster's state and events
+/// - `traffic`: sends messages, records acknowledgements, and compares them with the contents of the replicas
+/// - `operation`: long-running operations, such as commands that start their own clusters
+/// - `cluster`: node supervision, and the learner's session
+/// - `fault`: fault injection and healing
+/// - `api`: the endpoints, the event stream, and the thread that polls the cluster for them
 ///
-/// Blocking, straight-line code on virtual threads; nodes are only ever spoken to over their ports.
+/// The code is blocking and runs on virtual threads. It communicates with nodes only through their ports.
 @NullMarked
 package io.trijet.lab;
 

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Fuzzes a broker in virtual time with requests of one client, separated by a byte 30: it must answer or
+/// Fuzzes a broker in virtual time with requests from one client, separated by byte 30. The broker must respond or
 /// close the connection, and keep running.
 ///
 /// A field `flag` sets the frame's flag, so that a client may also send unexpected responses.

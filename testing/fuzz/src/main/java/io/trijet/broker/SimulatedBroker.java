@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// One node in virtual time, for the targets that fuzz a whole broker. An exception on a lane is a finding, also one
-/// that a server would survive: it leaves `pass`.
+/// One node in virtual time, for the targets that fuzz a whole broker. Any exception on a lane is a finding, even one
+/// that a server would survive: it propagates out of `pass`.
 public final class SimulatedBroker {
     public static final String NAME = "broker-a";
     public static final Address CLIENT = new Address("10.0.1.1", 40_000);
@@ -46,7 +46,7 @@ public final class SimulatedBroker {
 
     public SimulatedBroker() {
         machine.whenFailed(why -> {
-            throw new AssertionError("the node ended", why);
+            throw new AssertionError("the node terminated", why);
         });
         start(true);
     }
@@ -94,7 +94,7 @@ public final class SimulatedBroker {
                 RequestRouter.question(code, fields, bytes),
                 new InternalConnection(CLIENT, Limits.DEFAULT, answers::add));
         if (!world.runUntil(() -> !answers.isEmpty(), Duration.ofSeconds(5).toNanos()))
-            throw new AssertionError("request " + code + " is not answered");
+            throw new AssertionError("no response to request " + code);
         return answers.getFirst();
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/// Fuzzes a node's configuration file: it must be accepted, or refused with a `ConfigException`.
+/// Fuzzes a node's configuration file: it must be accepted, or rejected with a `ConfigException`.
 ///
 /// Skips inputs that name files to open or hosts to resolve.
 public final class ConfigAttack implements FuzzTarget {
@@ -35,7 +35,7 @@ public final class ConfigAttack implements FuzzTarget {
             if (configuration.print().isEmpty()) throw new AssertionError("nothing to print");
             if (isLiteral(values)) ServerConfig.of(configuration, "c1");
         } catch (ConfigException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

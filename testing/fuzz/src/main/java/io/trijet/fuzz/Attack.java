@@ -5,8 +5,8 @@ import com.sun.management.ThreadMXBean;
 import io.trijet.fuzz.input.FuzzTarget;
 import java.lang.management.ManagementFactory;
 
-/// Runs inputs on one target and checks their memory use: an input must not make its decoder allocate out of
-/// proportion.
+/// Runs inputs against one target and checks their memory use: an input must not make its decoder allocate out of
+/// proportion to its size.
 public final class Attack {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     /// Number of tries; in each of them the JVM may also allocate for loading, linking or replacing code.
@@ -33,7 +33,7 @@ public final class Attack {
         long allowed = target.allowedBytes(inputBytes);
         if (spentBytes > allowed)
             throw new IllegalStateException(
-                    spentBytes + " bytes were allocated because of " + inputBytes + "; at most " + allowed + " may be");
+                    spentBytes + " bytes were allocated for an input of " + inputBytes + "; the limit is " + allowed);
     }
 
     private long cost(byte[] input) throws Exception {

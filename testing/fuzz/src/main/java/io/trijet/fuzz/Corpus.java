@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/// The inputs kept for a target in the source tree: former findings, and inputs that lead deep into the code.
+/// The inputs kept for a target in the source tree: regression inputs, and inputs that reach deep into the code.
 ///
 /// One text file per target with one hexadecimal input per line; text after a # is a comment.
 record Corpus(Path directory) {

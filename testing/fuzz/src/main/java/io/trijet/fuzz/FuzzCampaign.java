@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// One coverage-guided run on one target in a process of its own: Jazzer changes inputs and keeps those that
-/// reach new code.
+/// One coverage-guided run on one target in a separate process: Jazzer mutates inputs and keeps those that reach new
+/// code.
 ///
 /// Kept inputs are in `inputs` below the work directory, where the next run continues; findings are in
 /// `findings`.

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /// The command `trijet fuzz`: fuzzes one target after the other and reports the findings with their files.
 @Command(
         name = "fuzz",
-        header = "Fuzz everything that reads bytes from outside",
+        header = "Fuzz every decoder of external input",
         mixinStandardHelpOptions = true,
         description = "Fuzzes every decoder of external input, guided by code coverage.",
         exitCodeListHeading = "Exit codes:%n",
@@ -31,7 +31,7 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--all", description = "fuzz all targets, one after the other")
     private boolean all;
 
-    @Option(names = "--minutes", defaultValue = "1", description = "minutes for each target (${DEFAULT-VALUE})")
+    @Option(names = "--minutes", defaultValue = "1", description = "minutes per target (default: ${DEFAULT-VALUE})")
     private double minutes = 1;
 
     @Option(names = "--list", description = "list the targets and exit")
@@ -40,13 +40,13 @@ public final class Main implements Callable<Integer> {
     @Option(
             names = "--corpus",
             defaultValue = "testing/fuzz/corpus",
-            description = "directory of the inputs in the source tree (${DEFAULT-VALUE})")
+            description = "directory of the corpus in the source tree (default: ${DEFAULT-VALUE})")
     private Path corpus = Path.of("fuzz", "corpus");
 
     @Option(
             names = "--work",
             defaultValue = ".trijet/fuzz-corpus",
-            description = "directory for new inputs and findings (${DEFAULT-VALUE})")
+            description = "directory for new inputs and findings (default: ${DEFAULT-VALUE})")
     private Path work = Path.of(".trijet", "fuzz-corpus");
 
     private final PrintStream out;
@@ -74,11 +74,11 @@ public final class Main implements Callable<Integer> {
         if (all) targets.addAll(Arrays.asList(Target.values()));
         for (var word : words) {
             var target = Target.of(word);
-            if (target.isEmpty()) return wrong("there is no target " + word + ": ./trijet fuzz --list names them");
+            if (target.isEmpty()) return wrong("unknown target " + word + ": ./trijet fuzz --list shows the targets");
             targets.add(target.get());
         }
-        if (targets.isEmpty()) return wrong("name a TARGET, or say --all: ./trijet fuzz --list names them");
-        if (minutes <= 0) return wrong("--minutes must be above 0, was " + minutes);
+        if (targets.isEmpty()) return wrong("specify a TARGET or --all: ./trijet fuzz --list shows the targets");
+        if (minutes <= 0) return wrong("--minutes must be greater than 0, was " + minutes);
         return attack(targets);
     }
 
@@ -112,8 +112,8 @@ public final class Main implements Callable<Integer> {
         for (var finding : result.findings()) {
             out.println("  found: " + finding);
             out.println(
-                    "  once it is repaired, keep it: add to " + new Corpus(corpus).file(result.target()) + " the line");
-            out.println("    " + Corpus.line(Files.readAllBytes(finding), "what it did"));
+                    "  after the fix, keep it as a regression input: add this line to " + new Corpus(corpus).file(result.target()));
+            out.println("    " + Corpus.line(Files.readAllBytes(finding), "describe the failure here"));
         }
     }
 }

@@ -39,10 +39,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// All fuzz targets, and how much memory an attack may allocate: so many bytes per byte of input, plus a fixed
-/// amount.
+/// All fuzz targets, each with its allocation limit: a number of bytes per input byte, plus a fixed amount.
 public enum Target {
-    STREAM(StreamAttack::new, "a client's byte stream, split anywhere, into frames", 400, 4 << 20),
+    STREAM(StreamAttack::new, "framing of a client's byte stream, split anywhere", 400, 4 << 20),
     FRAME(FrameAttack::new, "one remoting frame, and the request in it", 400, 1 << 20),
     JSON_HEADER(HeaderAttack::json, "a frame's header in JSON", 400, 1 << 20),
     BINARY_HEADER(HeaderAttack::binary, "a frame's header in RocketMQ's binary form", 400, 1 << 20),
@@ -52,30 +51,30 @@ public enum Target {
     BATCH(BatchAttack::new, "a batch of messages", 400, 1 << 20),
     PROPERTIES(PropertiesAttack::new, "a message's properties", 800, 1 << 20),
     SQL_FILTER(SqlFilterAttack::new, "an SQL filter with a message", 800, 1 << 20),
-    BROKER(BrokerAttack::new, "a whole broker that gets requests", 4096, 64 << 20),
-    GRPC(CallAttack::new, "a whole broker that gets gRPC calls", 4096, 64 << 20),
+    BROKER(BrokerAttack::new, "a whole broker that receives remoting requests", 4096, 64 << 20),
+    GRPC(CallAttack::new, "a whole broker that receives gRPC calls", 4096, 64 << 20),
     STORED_PROPERTIES(StoredPropertiesAttack::new, "every reader of a stored message's properties", 4096, 64 << 20),
     HANDSHAKE(HandshakeAttack::new, "the handshake between members, without the secret", 400, 1 << 20),
     MEMBER_FRAME(MemberFrameAttack::new, "a frame between members", 400, 1 << 20),
     MEMBER_MESSAGE(MemberMessageAttack::new, "a replication message", 400, 1 << 20),
     BEAT(NodeHeartbeatAttack::new, "a member's heartbeat", 400, 1 << 20),
-    CLOCK(ClockMessageAttack::new, "what members tell each other of their clocks", 400, 1 << 20),
-    FORMING(FormingAttack::create, "messages that form a cluster, with the list of nodes", 800, 1 << 20),
-    JOINING(MemberAttacks::joining, "what a new node tells the members", 400, 1 << 20),
-    DISK(MemberAttacks::disk, "what members tell each other of their disks", 400, 1 << 20),
-    ADDRESSES(AddressAttack::create, "what members tell each other of their client addresses", 800, 1 << 20),
-    CLIENT_NEWS(RegistrationMessageAttack::new, "messages between members about their clients", 800, 1 << 20),
+    CLOCK(ClockMessageAttack::new, "clock messages between members", 400, 1 << 20),
+    FORMING(FormingAttack::create, "messages that bootstrap a cluster, with the node list", 800, 1 << 20),
+    JOINING(MemberAttacks::joining, "messages from a joining node to the members", 400, 1 << 20),
+    DISK(MemberAttacks::disk, "disk status messages between members", 400, 1 << 20),
+    ADDRESSES(AddressAttack::create, "client address messages between members", 800, 1 << 20),
+    CLIENT_NEWS(RegistrationMessageAttack::new, "client registration messages between members", 800, 1 << 20),
     ENVELOPE(ForwardedMessageAttack::new, "a request that a member forwards", 400, 1 << 20),
     CONFIG(ConfigAttack::new, "a node's configuration", 4096, 4 << 20),
     CONTROL_API(GuardAttack::new, "access rules of the control API", 400, 1 << 20),
     LAB(LabAttack::new, "access rules of the lab, and its JSON", 800, 1 << 20),
     VERSION(VersionAttack::new, "the file VERSION of a data directory", 400, 4 << 20),
-    RECOVERY(RecoveryAttack::new, "the log's files, at a start", 400, 64 << 20),
-    QUEUE_INDEX(QueueIndexAttack::new, "the consume queues' files, at a start", 400, 64 << 20),
-    KEY_INDEX(KeyIndexAttack::new, "the key index's files, at a start", 400, 64 << 20),
-    CHECKPOINTS(CheckpointsAttack::new, "the checkpoints' files, at a start", 400, 64 << 20),
+    RECOVERY(RecoveryAttack::new, "log files, at startup", 400, 64 << 20),
+    QUEUE_INDEX(QueueIndexAttack::new, "consume queue files, at startup", 400, 64 << 20),
+    KEY_INDEX(KeyIndexAttack::new, "key index files, at startup", 400, 64 << 20),
+    CHECKPOINTS(CheckpointsAttack::new, "checkpoint files, at startup", 400, 64 << 20),
     STATE(StateAttack::new, "a snapshot of topics, groups, offsets and locks", 400, 1 << 20),
-    STATE_CHANGE(StateChangeAttack::new, "a change of these, as in the log", 400, 1 << 20);
+    STATE_CHANGE(StateChangeAttack::new, "a change of that state, as stored in the log", 400, 1 << 20);
 
     @SuppressWarnings("ImmutableEnumChecker") // A constructor.
     private final Supplier<FuzzTarget> maker;

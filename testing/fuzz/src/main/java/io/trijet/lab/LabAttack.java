@@ -31,9 +31,9 @@ public final class LabAttack implements FuzzTarget {
         boolean isLocalPage = !source.host().isEmpty()
                 && (source.origin().isEmpty() || source.origin().endsWith("://" + source.host()));
         if (getsIn(ListenAddress.LOCAL, source, lines[3]) && !isLocalPage)
-            throw new AssertionError("a foreign page gets in: " + source);
+            throw new AssertionError("a cross-site page is admitted: " + source);
         if (getsIn(new ListenAddress("0.0.0.0", Optional.of(TOKEN)), source, lines[3]) && !knows(lines[3]))
-            throw new AssertionError("gets in without the token: " + lines[3]);
+            throw new AssertionError("admitted without the token: " + lines[3]);
     }
 
     private static boolean getsIn(ListenAddress entrance, RequestSource source, String authorization) {
@@ -65,7 +65,7 @@ public final class LabAttack implements FuzzTarget {
             try {
                 question.accept(Parameters.parse(text));
             } catch (LabProblem e) {
-                if (e.detail().isEmpty()) throw new AssertionError("a refusal that does not say why", e);
+                if (e.detail().isEmpty()) throw new AssertionError("rejected without a message", e);
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// Fuzzes frames whose length is right, because the code that reads the socket passes whole frames.
+/// Fuzzes frames with a correct length field, because the code that reads the socket passes on only whole frames.
 public final class FrameAttack implements FuzzTarget {
     private static final int LENGTH_BYTES = 4;
 
@@ -34,13 +34,13 @@ public final class FrameAttack implements FuzzTarget {
         RequestAttack.decode(frame);
     }
 
-    /// If the frame is refused, the answer must go to its sender.
+    /// If the frame is rejected, the error response must reach its sender.
     private static void checkHead(Frame frame, Optional<Frame> head) {
         boolean isSame = head.isPresent()
                 && head.get().code() == frame.code()
                 && head.get().opaque() == frame.opaque()
                 && head.get().flag() == frame.flag();
-        if (!isSame) throw new AssertionError("read " + frame + ", and of its head " + head);
+        if (!isSame) throw new AssertionError("decoded " + frame + ", but its head decoded as " + head);
     }
 
     @Override

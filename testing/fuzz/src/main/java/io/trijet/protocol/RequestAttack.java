@@ -8,7 +8,7 @@ import io.trijet.protocol.message.BatchBody;
 import io.trijet.protocol.message.MalformedMessageException;
 import java.util.List;
 
-/// Fuzzes fields and bodies of requests with a valid header: reading them, and what decides who may send them.
+/// Fuzzes the fields and bodies of requests with a valid header: their parsing and their authorization.
 public final class RequestAttack implements FuzzTarget {
     private static final Resource CLUSTER = Resource.ofCluster("trijet");
     private static final RequestSignature SIGNATURE = new RequestSignature("nobody knows this");
@@ -27,9 +27,9 @@ public final class RequestAttack implements FuzzTarget {
                 BatchBody.split(send.body(), Limits.DEFAULT.batchMessages());
             command.get().needs(request, CLUSTER);
             if (SIGNATURE.isOn(frame)) throw new AssertionError("a stranger's signature: " + frame);
-            if (request.toString().isEmpty()) throw new AssertionError("a request without a word");
+            if (request.toString().isEmpty()) throw new AssertionError("a request has an empty toString");
         } catch (InvalidRequestException | MalformedMessageException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
 
-/// Encodes and decodes a decoded frame again and compares the two.
+/// Checks that a decoded frame survives an encode and decode round trip unchanged.
 final class RoundTrip {
     private RoundTrip() {}
 
@@ -29,6 +29,6 @@ final class RoundTrip {
                 && Arrays.equals(
                         again.body().toArray(ValueLayout.JAVA_BYTE),
                         frame.body().toArray(ValueLayout.JAVA_BYTE));
-        if (!isSame) throw new AssertionError("read " + frame + ", wrote it, and read " + again);
+        if (!isSame) throw new AssertionError("decoded " + frame + ", but the round trip gave " + again);
     }
 }

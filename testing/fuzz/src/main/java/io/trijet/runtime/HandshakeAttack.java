@@ -35,10 +35,10 @@ public final class HandshakeAttack implements FuzzTarget {
             bytes.get(message);
             switch (side.step(message)) {
                 case HandshakeSide.Step.Answer(var answer) -> {
-                    if (answer.length == 0) throw new AssertionError("an empty answer");
+                    if (answer.length == 0) throw new AssertionError("an empty response");
                 }
                 case HandshakeSide.Step.Established established ->
-                    throw new AssertionError("let in without the secret: " + established.peer());
+                    throw new AssertionError("authenticated without the secret: " + established.peer());
                 case HandshakeSide.Step.Refused _ -> {
                     return;
                 }

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// Fuzzes frames on a member connection. The first byte tells whether to correct the checksum, as a real
-/// member could.
+/// Fuzzes frames on a member connection. The first byte selects whether to correct the checksum, as a real member
+/// could.
 public final class MemberFrameAttack implements FuzzTarget {
     private static final long SEED = 42;
 
@@ -23,7 +23,7 @@ public final class MemberFrameAttack implements FuzzTarget {
             var received = MemberFrame.read(Unpooled.wrappedBuffer(frame), new MemberFrame.Checksums(SEED));
             if (received.message().byteSize() > frame.remaining()) throw new AssertionError("read past the end");
         } catch (MemberFrame.BadFrameException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

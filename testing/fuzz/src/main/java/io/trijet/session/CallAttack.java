@@ -39,7 +39,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Fuzzes the gRPC port and the broker behind it with calls of one client: each must be answered, and nothing may
+/// Fuzzes the gRPC port and the broker behind it with calls from one client: each must get a response, and nothing may
 /// throw.
 ///
 /// ```

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// Makes gRPC calls to a `SimulatedBroker`, without a socket. An exception in the port, or a call that is not
-/// answered, is a finding.
+/// Makes gRPC calls to a `SimulatedBroker`, without a socket. An exception in the port, or a call without a response,
+/// is a finding.
 public final class SimulatedGrpcClient {
     private static final Duration STEP = Duration.ofMillis(20);
     private static final Duration TIMEOUT = Duration.ofMillis(300);
@@ -37,7 +37,7 @@ public final class SimulatedGrpcClient {
         boolean staysOpen = method.isStream() || method == Method.WATCH;
         service.open(method, caller, OptionalLong.of(TIMEOUT.toNanos()), answer).request(request);
         for (int step = 0; step < (staysOpen ? 5 : MAX_STEPS) && !answer.isEnded; step++) broker.pass(STEP);
-        if (!staysOpen && !answer.isEnded) throw new AssertionError(method + " is not answered");
+        if (!staysOpen && !answer.isEnded) throw new AssertionError(method + " got no response");
         return answer.parts;
     }
 
@@ -51,13 +51,13 @@ public final class SimulatedGrpcClient {
             try {
                 parts.add(message.getParserForType().parseFrom(message.toByteArray()));
             } catch (InvalidProtocolBufferException e) {
-                throw new AssertionError("an answer cannot be read", e);
+                throw new AssertionError("a response cannot be decoded", e);
             }
         }
 
         @Override
         public void finish(List<? extends MessageLite> messages) {
-            if (isEnded) throw new AssertionError("a call is answered twice");
+            if (isEnded) throw new AssertionError("a call got two responses");
             messages.forEach(this::send);
             isEnded = true;
         }

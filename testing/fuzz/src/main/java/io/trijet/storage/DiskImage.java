@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The files of a group's directory as bytes, which an attack changes before they are read again.
+/// The files of a shard's directory as bytes, which an attack modifies before they are read again.
 ///
 /// A change has a byte for the file, two for the offset, one for the number of bytes, and the bytes. File
 /// number 255 truncates the previous file there; with 254 the rest of the input replaces that file.

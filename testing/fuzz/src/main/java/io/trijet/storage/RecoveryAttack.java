@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Fuzzes recovery: opens a log whose files were changed anywhere.
 ///
-/// It must open, or refuse with an `IOException`. Its content must be what was once written, in that order;
-/// and if the files that store the durable end are sound, no durable record may be cut unnoticed.
+/// The log must open, or fail with an `IOException`. It must contain only what was written, in the original order; and
+/// if the files that store the durable end are intact, no durable record may be truncated silently.
 ///
-/// The first byte is the way: bit 0 corrects the records' checksums, bits 1 and 2 select the `DamagePolicy`.
+/// The first byte selects the variant: bit 0 corrects the records' checksums, bits 1 and 2 select the `DamagePolicy`.
 public final class RecoveryAttack implements FuzzTarget {
     private static final LogIdentity IDENTITY = new LogIdentity("c1", "broker-a");
     private static final int SEGMENT_BYTES = 4096;
@@ -94,7 +94,7 @@ public final class RecoveryAttack implements FuzzTarget {
         try {
             log = open(machine, onDamage);
         } catch (IOException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
             return;
         }
         if (isRepaired) {

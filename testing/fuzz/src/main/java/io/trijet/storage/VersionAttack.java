@@ -29,7 +29,7 @@ public final class VersionAttack implements FuzzTarget {
         try {
             reading.run();
         } catch (IOException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

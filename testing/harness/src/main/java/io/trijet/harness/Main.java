@@ -14,7 +14,7 @@ import picocli.CommandLine.ScopeType;
         name = "trijet",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
-        description = "Measures clusters, and breaks clusters of its own.",
+        description = "Benchmarks clusters, and injects faults into temporary clusters.",
         subcommands = {ComparingBenchCommand.class, BugCommand.class, ChaosCommand.class, FailoverCommand.class})
 public final class Main {
     Main() {}

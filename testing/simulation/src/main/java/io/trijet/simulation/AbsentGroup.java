@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// The story of `PopGroup.RETURNING`: it starts on a topic with one queue for each broker name, and goes away. The
-/// topic gets more queues, perhaps a broker name, and messages, of which retention deletes some. The group returns when
-/// the faults are over.
+/// The scenario of `PopGroup.RETURNING`: the group starts on a topic with one queue per shard, and goes offline. The
+/// topic gets more queues, possibly another shard, and messages, some of which retention deletes. The group returns
+/// when the faults are over.
 final class AbsentGroup {
     static final String TOPIC = "events";
 

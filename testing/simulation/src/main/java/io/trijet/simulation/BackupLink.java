@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/// One member as the command `backup` reaches it: what the routes of its control API do, without HTTP. It reaches a
-/// member that is cut off from the others, too. Each call lets the world go on until it is answered.
+/// The connection of the `backup` command to one member: the routes of its control API, without HTTP. It also reaches a
+/// member that is partitioned from the others. Each call advances the world until the response arrives.
 final class BackupLink implements SourceNode {
     private static final long TIMEOUT_NANOS = 3 * RunPlan.SECOND;
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// One client's route to a topic: the answer of the last node that it asked.
+/// One client's route for a topic: the response of the last node that it queried.
 final class ClientRoutes {
     private static final long TIMEOUT_NANOS = 1_000 * RunPlan.MILLI;
 

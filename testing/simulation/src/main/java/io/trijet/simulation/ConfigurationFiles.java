@@ -30,7 +30,7 @@ final class ConfigurationFiles implements SettingsReader {
     static final String RETENTION_SIZE = "retention-size";
 
     private static final Duration UPKEEP = Duration.ofMillis(500);
-    /// Shorter than most faults, so that copies are made again amid the others.
+    /// Shorter than most faults, so that replicas are rebuilt while other faults are active.
     private static final Duration REPAIR_AFTER = Duration.ofMillis(700);
     /// Producers are asked soon, and until they know.
     private static final TransactionLimits CHECKS =

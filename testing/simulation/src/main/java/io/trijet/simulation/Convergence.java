@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
-/// Detects that a repaired cluster without load has come to rest: everything is decided, scrubbed,
-/// and equal on all replicas.
+/// Detects that a repaired cluster without load has converged: everything is decided, scrubbed, and equal on all
+/// replicas.
 final class Convergence {
     private final SimulatedCluster cluster;
     /// The broker states of each shard when the members were last asked.

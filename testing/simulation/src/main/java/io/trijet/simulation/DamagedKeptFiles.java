@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
-/// Damage to the kept files of running nodes. Another replica always has a sound copy of each message.
+/// Corrupts the kept files of running nodes. Another replica always has an intact copy of each message.
 ///
-/// In half of the seeds any bytes are damaged, on the one machine whose disk rots. In the others all replicas have
-/// damage at once, each in other records, so that no file is sound and yet nothing may be lost.
+/// In half of the seeds arbitrary bytes are corrupted, on the one machine with a failing disk. In the others all
+/// replicas are corrupted at once, each in different records, so that no file is intact and yet nothing may be lost.
 final class DamagedKeptFiles extends FaultSource {
     private static final int SECTOR_BYTES = 512;
     private static final int MIN_REPLICAS_FOR_ALL = 3;
@@ -42,8 +42,8 @@ final class DamagedKeptFiles extends FaultSource {
                 : damageAnyBytes(member, shard, keptEverywhere, damage);
     }
 
-    /// True if all replicas are damaged in this run. Not while voters change: the only replica with a sound copy of
-    /// some record might leave.
+    /// True if all replicas are corrupted in this run. Never while voters change: the only replica with an intact
+    /// copy of some record might leave.
     static boolean isEverywhere(World world, RunPlan plan) {
         return world.random("kept files rot everywhere").nextBoolean()
                 && plan.nodes() >= MIN_REPLICAS_FOR_ALL

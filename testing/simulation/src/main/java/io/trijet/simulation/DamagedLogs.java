@@ -5,8 +5,8 @@ import io.trijet.world.SimulatedDisk;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// Damage to a log's bytes on the disk, under a stopped or a running node. At most one machine's disk is
-/// damaged, since the others hold the good copies. The same faults strike kept files (`DamagedKeptFiles`).
+/// Corrupts a log's bytes on disk, under a stopped or a running node. At most one machine's disk is corrupted, since
+/// the others hold the intact replicas. The same faults apply to kept files (`DamagedKeptFiles`).
 final class DamagedLogs extends FaultSource {
     /// Longer than the maximum age of a durable mark on the disk.
     private static final long MARK_NANOS = 500 * RunPlan.MILLI;

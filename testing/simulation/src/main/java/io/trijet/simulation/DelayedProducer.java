@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// An application that sends delayed messages, each only once: whatever became of a send, at most one message may
-/// come of it.
+/// An application that sends delayed messages, each only once: whatever the outcome of a send, it may produce at most
+/// one message.
 final class DelayedProducer extends SimulatedApplication {
     static final String TOPIC = "reminders";
     /// No message waits longer.

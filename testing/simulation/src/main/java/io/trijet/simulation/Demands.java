@@ -4,8 +4,7 @@ package io.trijet.simulation;
 import io.trijet.simulation.checker.Violation;
 import java.util.function.BooleanSupplier;
 
-/// Liveness conditions, which must become true within bounded virtual time.
-/// A run in which one does not cannot continue.
+/// Liveness conditions, which must become true within bounded virtual time. A run cannot continue if one does not.
 final class Demands {
     /// To ask after every event would cost more than most events.
     private static final long LOOK_NANOS = 7 * RunPlan.MILLI;

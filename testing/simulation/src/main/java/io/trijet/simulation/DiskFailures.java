@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-/// Disks that fail, fill up, stall, or come back empty or as they were before.
+/// Disks that fail, fill up, stall, or come back empty or rolled back.
 final class DiskFailures extends FaultSource {
     private static final long GLANCE_NANOS = 100 * RunPlan.MILLI;
 

@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/// Works out what the cluster is entitled to delete at each time, while files, settings and nodes change. It reads
-/// the files and the replicated settings, and never asks a node what it makes of them.
+/// Computes what the cluster is allowed to delete at each point in time, while files, settings and nodes change. It
+/// reads the files and the replicated settings directly, and never relies on a node's interpretation of them.
 ///
-/// The entitlement is the largest value of any node. A change towards less entitles at once. A change towards more
-/// binds once every running node has it in its log.
+/// The allowance follows from the largest value on any node. A decrease applies immediately. An increase is binding
+/// once every running node has it in its log.
 final class EntitlementWatcher {
     private static final long LOOK_NANOS = 20 * RunPlan.MILLI;
     /// No report of a node's previous process is on its way any longer than this.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation;
 
-/// Formats exceptions as one line, with the place in Trijet's own code.
+/// Formats exceptions as one line, with the location in Trijet's own code.
 final class ExceptionText {
     private static final int MOST_FRAMES = 6;
 

@@ -26,13 +26,13 @@ enum Fault {
     ISOLATE,
     /// Connections break although no process died.
     RESET,
-    /// A force fails and its data is dropped.
+    /// An fsync fails and its data is dropped.
     FORCE_ERROR,
     /// A write fails.
     WRITE_ERROR,
     /// The disk is full for a while.
     DISK_FULL,
-    /// Forces hang for a while.
+    /// Fsyncs hang for a while.
     DISK_STALL,
     /// Writes hang for a while, as on a frozen file system, and with them everything that the node does.
     DISK_HANG,
@@ -52,7 +52,7 @@ enum Fault {
     UNREADABLE_SECTOR,
     /// A member is dead or cut off until the others have deleted the log that it needs next.
     STAY_AWAY,
-    /// A node is started with the configuration of a smaller cluster and must refuse; then with its own.
+    /// A node is started with the configuration of a smaller cluster, which it must reject; then with its own.
     OLD_CONFIG,
     /// The wall clock of one node jumps.
     CLOCK_JUMP,
@@ -86,8 +86,8 @@ enum Fault {
     /// The nodes are in two or three zones, of which one goes dark now and then. In some runs one is preferred to lead,
     /// or acknowledgements need two.
     ZONES,
-    /// A majority of the nodes is switched off, destroyed or cut off, and an operator recovers the others by force:
-    /// also while they run on, and on both sides of a partition.
+    /// A majority of the nodes is switched off, destroyed or partitioned away, and an operator runs a forced
+    /// recovery on the others: even while that majority keeps running, and on both sides of a partition.
     LOST_MAJORITY,
     /// Never drawn: two clusters with mirrors between them, and applications that switch over and back (`MirrorRun`).
     MIRROR,
@@ -111,8 +111,8 @@ enum Fault {
                 || this == LOST_MAJORITY;
     }
 
-    /// True if it cannot be in a run with `LOST_MAJORITY`: it may take the survivor's copy, or its checks allow no
-    /// loss.
+    /// True if it cannot be combined with `LOST_MAJORITY`: it may destroy the survivor's replica, or its checks
+    /// allow no loss.
     boolean needsMajority() {
         return takesOnlyCopy() || this == VERSION_5 || this == USERS || this == ADD_SHARD;
     }
@@ -127,9 +127,9 @@ enum Fault {
         return isLatent() || this == ROT || this == WIPE || this == OLD_COPY;
     }
 
-    /// False for damage if there is only one copy, since it can only be reported there; directed tests cover
-    /// that. Also false if a replicated cluster without fsync could lose acknowledged data: its members would
-    /// then disagree about the safe end and stop, and an operator would have to decide.
+    /// False for corruption if there is only one replica, since it can only be reported there; directed tests cover
+    /// that. Also false if a replicated cluster without fsync could lose acknowledged data: its members would then
+    /// disagree about the safe end and stop, and an operator would have to decide.
     boolean fits(ReplicationMode mode, FlushMode flush) {
         boolean keepsPages = mode == ReplicationMode.SINGLE || flush == FlushMode.SYNC;
         return switch (this) {

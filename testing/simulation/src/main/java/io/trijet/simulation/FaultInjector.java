@@ -4,8 +4,8 @@ package io.trijet.simulation;
 import io.trijet.environment.NodeId;
 import java.util.List;
 
-/// Injects the planned faults until told to stop, and then repairs everything. Coordinates the kinds of faults
-/// that depend on each other.
+/// Injects the planned faults until it is stopped, and then repairs everything. Coordinates the kinds of faults that
+/// depend on each other.
 final class FaultInjector {
     private final SimulatedCluster cluster;
     private final SimulatedOperator operator;
@@ -54,8 +54,8 @@ final class FaultInjector {
         return hasBrokenDisk;
     }
 
-    /// Only one member at a time is set back to an older copy of its disk. False if a copy of another one is
-    /// kept.
+    /// Only one member at a time is rolled back to an older copy of its disk. False if a copy of another member's
+    /// disk is being kept.
     boolean mayKeepCopy() {
         if (isCopyKept) return false;
         isCopyKept = true;
@@ -66,7 +66,7 @@ final class FaultInjector {
         isCopyKept = false;
     }
 
-    /// At most one machine's disk rots, since the others hold the good copies.
+    /// At most one machine's disk is corrupted, since the others hold the intact replicas.
     boolean mayRot(int number) {
         return rotten < 0 || rotten == number;
     }

@@ -4,8 +4,8 @@ package io.trijet.simulation;
 import io.trijet.world.World;
 import java.util.random.RandomGenerator;
 
-/// Base of all kinds of faults: the cluster, the state shared with the other kinds, and random numbers of its own,
-/// so that removing one kind does not shift the others.
+/// The base class of all kinds of faults: the cluster, the state shared with the other kinds, and a separate random
+/// stream, so that removing one kind does not shift the others.
 abstract class FaultSource {
     final FaultInjector injector;
     final SimulatedCluster cluster;

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
-/// Assembles whole frames from the pieces of one direction of a connection.
+/// Assembles whole frames from the chunks of one direction of a connection.
 final class FrameStream {
     private static final int LENGTH_BYTES = 4;
 

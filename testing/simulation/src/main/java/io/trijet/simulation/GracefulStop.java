@@ -7,8 +7,8 @@ import io.trijet.world.SimulatedNode;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A graceful stop of one process, with the steps and timeouts of the server: `POST /v1/drain` if clients are
-/// to go first, then SIGTERM.
+/// A graceful shutdown of one process, with the steps and timeouts of the server: `POST /v1/drain` if clients are to
+/// leave first, then SIGTERM.
 ///
 /// Runs on a lane of that process, as the server's threads do: it pauses with the process, and its remaining
 /// steps are dropped if the process dies.
@@ -52,7 +52,7 @@ final class GracefulStop {
         lane = machine.lane("leaving");
     }
 
-    /// True from the request to the end, unless it was refused.
+    /// True from the request until the end, unless the request was rejected.
     boolean isUnderWay() {
         return !isRefused;
     }
@@ -68,7 +68,7 @@ final class GracefulStop {
     }
 
     private void steppedDown(boolean isSteppedDown) {
-        // It may have been told to terminate meanwhile.
+        // It may have received SIGTERM in the meantime.
         if (isTerminating) return;
         if (!isSteppedDown) {
             isRefused = true;

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The process of a version 5 client: its connections, streams and heartbeats, with the habits of one language.
+/// The process of a version 5 client: its connections, streams and heartbeats, with the behavior of one language's SDK.
 final class GrpcClient {
     static final long TIMEOUT_NANOS = 3 * RunPlan.SECOND;
 

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// A push consumer or a simple consumer of version 5, which gives what it receives to a listener.
+/// A version 5 push consumer or simple consumer, which passes received messages to a listener.
 final class GrpcConsumer {
     private static final long POLL_MILLIS = 5000;
     private static final long INVISIBLE_MILLIS = 10_000;
@@ -99,7 +99,7 @@ final class GrpcConsumer {
             boolean isServed = answer.is(Code.OK) || answer.is(Code.MESSAGE_NOT_FOUND);
             if (isServed) polled.add(name);
             if (answer.status().getMessage().startsWith("[QUOTA]"))
-                violated.accept(client.id + " got an error for its quota: "
+                violated.accept(client.id + " received a quota error: "
                         + answer.status().getMessage());
             var messages = answer.parts().stream()
                     .map(ReceiveMessageResponse.class::cast)

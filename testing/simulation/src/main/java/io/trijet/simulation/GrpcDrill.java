@@ -25,12 +25,12 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Checks on the repaired cluster what holds only without faults: when the message of a push consumer moves on to a
-/// rival in its group, and in which order priorities come.
+/// Checks, on the repaired cluster, properties that hold only without faults: when a push consumer's message is
+/// redelivered to another consumer in its group, and the order of priorities.
 ///
-/// A slow consumer keeps its message, also when its connections break. That of a killed one moves on within 20 s, and
-/// that of a frozen one when its registration has expired. None becomes a dead letter, although each has one retry
-/// only.
+/// A slow consumer keeps its message, even if its connections break. A killed consumer's message is redelivered within
+/// 20 s, and a frozen consumer's when its registration has expired. None is dead-lettered, although each has only one
+/// retry.
 final class GrpcDrill {
     private static final String TOPIC = "v5-drill";
     private static final String URGENT = "v5-urgent";
@@ -166,7 +166,7 @@ final class GrpcDrill {
                                     .toList();
                             if (!levels.equals(levels.stream()
                                     .sorted(Comparator.reverseOrder())
-                                    .toList())) violated.accept("priorities came as " + levels);
+                                    .toList())) violated.accept("priorities arrived in the order " + levels);
                             consumer.acknowledge(
                                     batch,
                                     done -> done.forEach(message -> open.remove(
@@ -214,8 +214,8 @@ final class GrpcDrill {
         var moved = movedNanos.get(fate);
         long seconds = moved == null ? Integer.MAX_VALUE : (moved - beganNanos) / RunPlan.SECOND;
         if (seconds < fate.fromSeconds || seconds > fate.toSeconds)
-            violated.accept("the message of a " + fate + " consumer with the habits of " + consumer.client.habit
-                    + (moved == null ? " did not move on" : " moved on after " + seconds + " s"));
+            violated.accept("the message of a " + fate + " consumer behaving like " + consumer.client.habit
+                    + (moved == null ? " was not redelivered" : " was redelivered after " + seconds + " s"));
         if (fate == Fate.FROZEN) cluster.situations().met(Situation.VERSION_5_CONSUMER_FROZEN);
     }
 }

@@ -21,10 +21,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// One connection of a version 5 client to a node's `MessagingService`, in the place of HTTP/2.
+/// One connection of a version 5 client to a node's `MessagingService`, standing in for HTTP/2.
 ///
-/// Each event is one byte on a `SimulatedConnection`, so it is delayed, ordered and lost as TCP would. As on the real
-/// port, a node does not notice that a call is cancelled once it has answered it.
+/// Each event is one byte on a `SimulatedConnection`, so it is delayed, ordered and lost as with TCP. As on the real
+/// port, a node does not notice that a call is cancelled once it has responded.
 final class GrpcLine implements SimulatedConnection.Client {
     private static final MemorySegment TOKEN = MemorySegment.ofArray(new byte[1]);
 

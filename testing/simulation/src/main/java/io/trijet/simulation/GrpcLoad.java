@@ -24,10 +24,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The version 5 applications of a run with `Fault.VERSION_5`: two producers, and two consumers each of a push group, a
-/// simple group under a quota, and an ordered group. Listeners are quick, slow or fail. With users, strangers try too.
+/// The version 5 applications of a run with `Fault.VERSION_5`: two producers, and two consumers each in a push group, a
+/// simple group under a quota, and an ordered group. Listeners are fast, slow or failing. If the run has users,
+/// unauthorized clients also make calls.
 ///
-/// Each acknowledged message must be consumed by each group of its topic, and an ordered group must get it in order.
+/// Each acknowledged message must be consumed by each group of its topic, and an ordered group must receive it in
+/// order.
 final class GrpcLoad {
     static final String TOPIC = "v5-tasks";
 
@@ -176,9 +178,9 @@ final class GrpcLoad {
             var id = message.getSystemProperties().getMessageId();
             if (!message.getBody()
                     .equals(GrpcProducer.message(source.topic(), id, _ -> {}).getBody()))
-                violated.accept(id + " has another body than it was sent with");
+                violated.accept(id + " has a different body than was sent");
             if (payments.filter(payer -> payer.isWithheld(id)).isPresent())
-                violated.accept(id + " was delivered, although it is recalled or not committed");
+                violated.accept(id + " was delivered although it was recalled or not committed");
             int habit = isFinishing ? -1 : chance.nextInt(20);
             if (habit == 0) consumer.fail(message);
             else if (habit == 1 && source.isPush())

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 
 /// A version 5 application whose messages wait at the broker: transactions, and delayed messages that it may recall.
 ///
-/// A transaction's message is owed to consumers once it is committed, and must not come before. A delayed message is
-/// owed unless a recall was tried, and must not come once a recall has succeeded.
+/// A transactional message must be delivered once it is committed, and not before. A delayed message must be delivered
+/// unless a recall was attempted, and must not be delivered once a recall has succeeded.
 final class GrpcPayments {
     private static final long DELAY_MILLIS = 20_000;
 
@@ -88,7 +88,7 @@ final class GrpcPayments {
                                 : Optional.empty()));
     }
 
-    /// Half of the decisions are told only when the broker asks.
+    /// Half of the decisions are reported only in response to the broker's transaction check.
     private void transact(String id, Runnable then) {
         withheld.add(id);
         send(

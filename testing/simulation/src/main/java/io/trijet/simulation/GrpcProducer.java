@@ -10,7 +10,7 @@ import io.trijet.grpc.wire.SystemProperties;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A version 5 producer. It asks for the route and repeats a send until it is acknowledged, so a message may be stored
+/// A version 5 producer. It queries the route and retries a send until it is acknowledged, so a message may be stored
 /// twice.
 record GrpcProducer(GrpcClient client) {
     static Message message(String topic, String id, Consumer<SystemProperties.Builder> more) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Version 5 clients that may do nothing with the applications' topics and groups, and keep trying: one without a user,
+/// Version 5 clients that have no access to the applications' topics and groups, and keep trying: one without a user,
 /// one with a wrong secret, and one whose user has other permissions. None of their calls may succeed.
 final class GrpcStrangers {
     private GrpcStrangers() {}
@@ -46,7 +46,7 @@ final class GrpcStrangers {
         stranger.call(request, answer -> {
             if (answer.is(Code.UNAUTHORIZED)) stranger.cluster.situations().met(Situation.VERSION_5_DENIED);
             if (answer.is(Code.OK) || answer.is(Code.MESSAGE_NOT_FOUND))
-                violated.accept("a stranger was served " + request.getClass().getSimpleName());
+                violated.accept("an unauthorized client was served " + request.getClass().getSimpleName());
             stranger.after(stranger.chance.nextLong(4 * RunPlan.SECOND), () -> attempt(stranger, violated));
         });
     }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Checks that every replica deletes what is due in bounded time, although nothing more is written.
+/// Checks that every replica deletes expired data in bounded time, even if nothing more is written.
 final class IdleLog {
     /// Beyond the retention itself: for two checkpoints, the indexes, and a round each of leader and follower.
     private static final long DELETION_NANOS = 30 * RunPlan.SECOND;

@@ -17,9 +17,8 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Checks invariants while the cluster runs: the safe end never decreases while a process lives, no two
-/// processes lead in one term, and each member's positions are consistent. Looks at every member every few
-/// virtual milliseconds.
+/// Checks invariants while the cluster runs: the safe end never decreases while a process lives, no two processes lead
+/// in one term, and each member's positions are consistent. Inspects every member every few virtual milliseconds.
 final class InvariantWatcher {
     private static final long LOOK_NANOS = 50 * RunPlan.MILLI;
 
@@ -80,7 +79,7 @@ final class InvariantWatcher {
                 }));
     }
 
-    /// Copies that it deleted, because other nodes are to keep them, begin anew.
+    /// Resets the state of replicas that the member deleted because they moved to other nodes.
     private void forgetGivenUp(SimulatedMember member) {
         long now = member.machine().meter().count(ReplicationMetric.COPIES_GIVEN_UP);
         Long before = givenUp.put(member.id(), now);
@@ -103,7 +102,7 @@ final class InvariantWatcher {
             if (shard.indexedEnd() > replication.safeEnd())
                 report(
                         "nothing unsafe is served",
-                        process + " has indexed up to " + shard.indexedEnd() + ", safe is " + replication.safeEnd());
+                        process + " has indexed up to " + shard.indexedEnd() + ", but the safe end is " + replication.safeEnd());
         }
     }
 
@@ -112,11 +111,11 @@ final class InvariantWatcher {
         if (before != null && view.safeEnd() < before && !mayRetreat.getAsBoolean())
             report("safe end never decreases", process + " went from " + before + " to " + view.safeEnd());
         if (view.safeEnd() > view.end())
-            report("safe end is in the log", process + " says safe " + view.safeEnd() + ", end " + view.end());
+            report("safe end is in the log", process + " reports safe end " + view.safeEnd() + ", end " + view.end());
         if (view.persistedEnd() > view.end())
             report(
                     "persisted end is in the log",
-                    process + " says persisted " + view.persistedEnd() + ", end " + view.end());
+                    process + " reports persisted end " + view.persistedEnd() + ", end " + view.end());
     }
 
     private void checkLeader(Life process, long term) {

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// One kept file as a member's disk has it. It is read without the node's code, so that a fault there cannot hide
-/// itself. The layout is drawn in `KeptFile` and `KeptShape`.
+/// One kept file on a member's disk. It is read without the node's code, so that a bug there cannot hide itself. The
+/// layout is documented in `KeptFile` and `KeptShape`.
 final class KeptFileBytes {
     private static final int FRAME_BYTES = 64;
     private static final int TO = 16;

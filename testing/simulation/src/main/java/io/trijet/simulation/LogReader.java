@@ -6,8 +6,8 @@ import io.trijet.broker.log.LogChecksum;
 import io.trijet.world.World;
 import java.util.random.RandomGenerator;
 
-/// Requests checksums over a shard's whole log now and then, as tools do that compare replicas: a long read
-/// during normal operation. Some callers disconnect before the answer comes.
+/// Periodically requests checksums over a shard's whole log, as tools that compare replicas do: a long read during
+/// normal operation. Some callers disconnect before the response arrives.
 final class LogReader {
     private static final long LEAST_PAUSE_NANOS = RunPlan.SECOND;
     private static final long MOST_PAUSE_NANOS = 8 * RunPlan.SECOND;

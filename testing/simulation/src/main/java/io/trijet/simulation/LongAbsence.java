@@ -4,7 +4,7 @@ package io.trijet.simulation;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A member that is dead or cut off until the others have deleted the log that it needs next.
+/// Keeps a member down or partitioned until the others have deleted the part of the log that it needs next.
 final class LongAbsence extends FaultSource {
     private static final long GLANCE_NANOS = 100 * RunPlan.MILLI;
     private static final long MOST_AWAY_NANOS = 10 * RunPlan.SECOND;

@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// Takes a majority of the nodes away, once or twice in a run: the larger zone if there are two, else any. They are
-/// switched off, destroyed, or run on behind a partition, and most come back before the faults end.
+/// Removes a majority of the nodes, once or twice in a run: the larger zone if there are two, otherwise any nodes. They
+/// are switched off, destroyed, or keep running behind a partition, and most return before the faults end.
 final class LostMajority extends FaultSource {
     private final RecoveringOperator operator;
     private final RecoveryWatcher watcher;
@@ -57,7 +57,7 @@ final class LostMajority extends FaultSource {
         });
     }
 
-    /// Disks are destroyed only while the survivors are known to have a copy.
+    /// Disks are destroyed only while the survivors are known to have a replica.
     private Fate fate(boolean isFirst) {
         var fate = Fate.values()[chance.nextInt(Fate.values().length)];
         boolean mayDestroy = isFirst

@@ -5,8 +5,7 @@ import io.trijet.world.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 
-/// Processes that die, stop, pause or starve, and machines that lose their power. What is down comes back after
-/// a while.
+/// Processes that crash, stop, pause or starve, and machines that lose power. Each comes back after a while.
 final class MachineFailures extends FaultSource {
     private static final long WATCHDOG_NANOS = 1_000 * RunPlan.MILLI;
 
@@ -45,7 +44,7 @@ final class MachineFailures extends FaultSource {
             });
     }
 
-    /// Listener to a process that was told to stop.
+    /// Listener for a process that was asked to stop.
     private final class Way implements GracefulStop.Listener {
         private final SimulatedMember member;
 
@@ -97,8 +96,8 @@ final class MachineFailures extends FaultSource {
                 : WATCHDOG_NANOS;
     }
 
-    /// Cuts the power of all machines, or all but one, every other time while the disks have not finished a
-    /// force for a while: data that was acknowledged too early is then lost.
+    /// Cuts the power of all machines, or all but one. Every other time it does so while the disks have not
+    /// completed an fsync for a while, so that data that was acknowledged too early is lost.
     void cutPowerOf(List<SimulatedMember> struck) {
         if (chance.nextBoolean()) {
             struck.forEach(this::cutPower);

@@ -15,8 +15,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// The command `trijet sim`: runs seeds and reports those that broke a guarantee, with the command that
-/// repeats them.
+/// The command `trijet sim`: runs seeds and reports those that violated a guarantee, with the command that reproduces
+/// them.
 @Command(
         name = "sim",
         header = "Run the simulator",
@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         description =
                 "Runs a whole cluster in virtual time from random seeds, injects faults, and checks every guarantee.",
         exitCodeListHeading = "Exit codes:%n",
-        exitCodeList = {"0:every seed passed", "1:a guarantee was broken", "2:wrong usage"})
+        exitCodeList = {"0:every seed passed", "1:a guarantee was violated", "2:wrong usage"})
 public final class Main implements Callable<Integer> {
     /// A suite of this size must have met every situation.
     static final int SEEDS_FOR_ALL_SITUATIONS = 200;
@@ -34,16 +34,16 @@ public final class Main implements Callable<Integer> {
 
     private static final long PROGRESS_EVERY = 10;
 
-    @Option(names = "--seeds", defaultValue = "20", description = "number of seeds (${DEFAULT-VALUE})")
+    @Option(names = "--seeds", defaultValue = "20", description = "number of seeds (default: ${DEFAULT-VALUE})")
     private int seeds = 20;
 
     /// The operator wants each node to vote with a chance of one half, and in the end no more than nine.
     private static final int MOST_NODES = 15;
 
-    @Option(names = "--first-seed", defaultValue = "1", description = "first seed (${DEFAULT-VALUE})")
+    @Option(names = "--first-seed", defaultValue = "1", description = "first seed (default: ${DEFAULT-VALUE})")
     private long firstSeed = 1;
 
-    @Option(names = "--seed", description = "run only this seed and print its figures")
+    @Option(names = "--seed", description = "run only this seed and print its statistics")
     private @Nullable Long seed; // picocli leaves what was not given null
 
     @Option(names = "--mode", description = "single, async, sync or raft; chosen by the seed if not given")
@@ -52,13 +52,13 @@ public final class Main implements Callable<Integer> {
     @Option(
             names = "--fault-seconds",
             defaultValue = "" + FAULT_SECONDS,
-            description = "virtual seconds with faults (${DEFAULT-VALUE})")
+            description = "virtual seconds with faults (default: ${DEFAULT-VALUE})")
     private int faultSeconds = FAULT_SECONDS;
 
-    @Option(names = "--without", split = ",", description = "kinds of faults to leave out: ${COMPLETION-CANDIDATES}")
+    @Option(names = "--without", split = ",", description = "kinds of faults to exclude: ${COMPLETION-CANDIDATES}")
     private Set<Fault> without = Set.of();
 
-    @Option(names = "--with", split = ",", description = "kinds of faults that every seed has, if its mode allows them")
+    @Option(names = "--with", split = ",", description = "kinds of faults to include in every seed whose mode allows them")
     private Set<Fault> with = Set.of();
 
     @Option(names = "--producers", description = "maximum number of producers")
@@ -75,7 +75,7 @@ public final class Main implements Callable<Integer> {
     @Option(names = "--shrink", description = "look for a smaller run of --seed that fails in the same way")
     private boolean shrink;
 
-    @Option(names = "--minutes", description = "run further seeds for so many real minutes")
+    @Option(names = "--minutes", description = "keep running seeds for this many minutes of real time")
     private @Nullable Integer minutes; // picocli leaves what was not given null
 
     @Option(names = "--until-failure", description = "stop at the first seed that fails")

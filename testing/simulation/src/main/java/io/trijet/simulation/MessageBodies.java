@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32;
 
-/// Bodies of simulated messages: their id, a bar, and padding.
+/// Bodies of simulated messages: the id, a vertical bar, and padding.
 final class MessageBodies {
     /// The bits of a physical offset that hold the position in its shard's log.
     static final long POSITION = (1L << 48) - 1;
@@ -34,7 +34,7 @@ final class MessageBodies {
         return (int) crc.getValue();
     }
 
-    /// The messages in the answer to a pull, in order.
+    /// The messages in a pull response, in order.
     static List<ClientCall.Message> messages(MemorySegment stored) {
         List<ClientCall.Message> all = new ArrayList<>();
         for (long at = 0; at < stored.byteSize(); at += MessageCodec.storedBytes(stored, at)) {

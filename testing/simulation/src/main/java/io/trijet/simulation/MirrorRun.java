@@ -20,11 +20,11 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Runs one seed with `Fault.MIRROR`: two clusters with their own faults, and applications that work at the first,
-/// switch over to the second, and go back. Each switch is planned as the manual says, or the site is lost with what it
-/// has not copied. Both topics grow meanwhile.
+/// Runs one seed with `Fault.MIRROR`: two clusters with their own faults, and applications that use the first, switch
+/// over to the second, and switch back. Each switch is either planned, as the manual describes, or the site is lost
+/// with the messages that were not mirrored yet. Both topics grow meanwhile.
 ///
-/// In the end `MirrorKeepsAll` judges both directions. Each group must have consumed every message at one of the sites,
+/// At the end `MirrorKeepsAll` checks both directions. Each group must have consumed every message at one of the sites,
 /// and then have nothing left to read at the other.
 final class MirrorRun {
     /// Those that the clusters may have.
@@ -89,7 +89,7 @@ final class MirrorRun {
             var violation = unmet.violation();
             violations.add(new Violation(
                     violation.check(),
-                    "the mirrors said: " + there.lastWords() + "; " + back.lastWords() + "; " + unmet.getMessage()));
+                    "the mirrors reported: " + there.lastWords() + "; " + back.lastWords() + "; " + unmet.getMessage()));
         } catch (IOException | RuntimeException | AssertionError e) {
             violations.add(new Violation("unexpected exception", ExceptionText.of(e) + " at " + world.nanos() + " ns"));
         }
@@ -147,7 +147,7 @@ final class MirrorRun {
         world.runFor(plan.faultNanos() / 3 - before);
     }
 
-    /// The site is lost, and was cut off for a moment before. Or the applications stop, and the mirror copies the rest.
+    /// Either the site is lost after a brief partition, or the applications stop and the mirror copies the rest.
     private void leave(SimulatedMirror out, SimulatedMirror in) {
         boolean isLost = chance.nextBoolean();
         situations.met(isLost ? Situation.SITE_LOST : Situation.SITE_LEFT_AS_PLANNED);
@@ -218,7 +218,7 @@ final class MirrorRun {
             group.lacks(atFirst)
                     .ifPresent(message -> violated(new Violation(
                             "no group skips at a switch",
-                            group.name() + " has consumed " + message + " at neither site")));
+                            group.name() + " did not consume " + message + " at either site")));
         finish(there);
         for (var group : groups)
             for (var queue : second.queues())

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// A consumer group that works at the site that it is pointed at, and remembers what it has consumed at any. Where it
-/// has no offset, it begins at the start.
+/// A consumer group that consumes at the currently selected site, and records what it has consumed at any site. Where
+/// it has no offset, it starts from the beginning.
 final class MirroredGroup {
     private static final long INVISIBLE_MILLIS = 1_500;
 

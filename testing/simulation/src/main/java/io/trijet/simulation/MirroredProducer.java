@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-/// Sends every kind of message to the site that it is pointed at: plain, batched, compressed in two ways, large,
-/// delayed, transactional, and with malformed properties. It sends none twice, so that each id is one original.
+/// Sends every kind of message to the currently selected site: plain, batched, compressed in two ways, large, delayed,
+/// transactional, and with malformed properties. It never retries, so each id has one original.
 final class MirroredProducer {
     private static final int ZLIB = MessageSysFlag.COMPRESSED | 3 << 8;
     private static final int ZSTD = MessageSysFlag.COMPRESSED | 2 << 8;

@@ -135,7 +135,7 @@ final class MirroredSite {
                         && setup.isDone());
     }
 
-    /// Asks whoever leads. `whenDone` gets no frame if nobody answered.
+    /// Sends the request to the current leader. `whenDone` gets no frame if there was no response.
     void ask(String broker, SimulatedClient.Ask ask, Consumer<Optional<Frame>> whenDone) {
         cluster.leader(broker)
                 .ifPresentOrElse(

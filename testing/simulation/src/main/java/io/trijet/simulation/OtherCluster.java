@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// A cluster besides the one that a run breaks: one that is restored from its backup, or formed with its
-/// configuration. It gets a producer, and must serve what it owes.
+/// A cluster other than the one that a run injects faults into: restored from its backup, or created with its
+/// configuration. It gets a producer, and must serve all messages that it is required to have.
 final class OtherCluster {
     private static final long PATIENCE_NANOS = 120 * RunPlan.SECOND;
 

@@ -5,7 +5,7 @@ import io.trijet.protocol.body.GroupConfig;
 import io.trijet.protocol.json.JsonObject;
 import java.util.Locale;
 
-/// The consumer groups that pop.
+/// The POP consumer groups.
 enum PopGroup {
     WORKERS(16),
     /// Its messages are among the dead letters soon, and an operator redrives some.

@@ -17,8 +17,8 @@ import java.lang.foreign.ValueLayout;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// An operator of groups that pop: resets the offsets of `SELECTIVE` to the oldest message, and redrives the dead
-/// letters of `IMPATIENT`.
+/// An operator of POP groups: resets the offsets of `SELECTIVE` to the oldest message, and redrives the dead letters of
+/// `IMPATIENT`.
 final class PopOperator extends SimulatedApplication {
     private static final long MAX_PAUSE_NANOS = 400 * RunPlan.MILLI;
     private static final long TIMEOUT_NANOS = 2 * RunPlan.SECOND;

@@ -16,13 +16,13 @@ import java.util.Base64;
 import java.util.BitSet;
 import java.util.List;
 
-/// Encodes pops and what follows them as the official clients do, and decodes the answers.
+/// Encodes POP requests and their follow-ups as the official clients do, and decodes the responses.
 final class PopProtocol {
     private static final long TIMEOUT_NANOS = 2 * RunPlan.SECOND;
 
     private PopProtocol() {}
 
-    /// A popped message and the time in its handle, which tells one attempt from the next.
+    /// A popped message and the time in its handle, which distinguishes one attempt from the next.
     record Popped(ClientCall.Given given, long poppedMillis, long invisibleMillis) {
         String handle() {
             var queue = given.queue();

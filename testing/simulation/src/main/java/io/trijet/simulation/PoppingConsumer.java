@@ -10,9 +10,9 @@ import io.trijet.simulation.checker.SendOutcome;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A consumer that pops. It acknowledges most messages at once, alone or together, some late, some never, and of some
-/// it changes the invisible time. Once told to finish it acknowledges all that it gets. Some groups never acknowledge
-/// anything (`PopGroup`).
+/// A POP consumer. It acknowledges most messages immediately, singly or in batches, some late and some never, and
+/// changes the invisible time of some. Once asked to finish, it acknowledges everything it receives. Some groups never
+/// acknowledge anything (`PopGroup`).
 final class PoppingConsumer extends SimulatedApplication {
     private static final long LONGEST_MILLIS = 3_000;
 

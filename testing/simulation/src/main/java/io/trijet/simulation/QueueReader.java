@@ -63,7 +63,7 @@ final class QueueReader {
             }
             case ResponseCode.PULL_RETRY_IMMEDIATELY -> goOn(frame);
             case ResponseCode.PULL_OFFSET_MOVED, ResponseCode.PULL_NOT_FOUND -> {
-                // A replica that does not lead tells the queue's start, but not where to continue.
+                // A follower returns the queue's start offset, but not the next offset to pull.
                 long begin = SimulatedConsumer.number(frame, "minOffset");
                 if (begin > next) beginAt(begin);
                 else if (next < SimulatedConsumer.number(frame, "maxOffset")) again("offset " + next + " is damaged");

@@ -10,9 +10,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// An operator who does what `trijet recover` does, again and again, among the nodes that they can reach.
+/// An operator who repeatedly performs the steps of `trijet recover` on the reachable nodes.
 ///
-/// They accept the loss of data whenever a node asks for that, and choose any side where two recoveries have met.
+/// The operator accepts data loss whenever a node asks for it, and picks an arbitrary side when two recoveries
+/// conflict.
 final class RecoveringOperator {
     private static final long AGAIN_NANOS = 700 * RunPlan.MILLI;
 

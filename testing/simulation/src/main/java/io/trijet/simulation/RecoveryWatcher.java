@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Notes when each member has entered which generation, and collects what `RecoveriesKeepTheRest` judges.
+/// Records when each member entered each generation, and collects the input for `RecoveriesKeepTheRest`.
 final class RecoveryWatcher {
     private static final long LOOK_NANOS = 50 * RunPlan.MILLI;
 

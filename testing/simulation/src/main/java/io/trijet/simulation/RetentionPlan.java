@@ -9,11 +9,12 @@ import java.util.random.RandomGenerator;
 /// Retention settings of a seed's nodes.
 ///
 /// In a third of the seeds nothing is deleted, so that every acknowledged message can be checked. In the others
-/// retention deletes within seconds, by size, by age or by both, and keeps little for a member that is away, which
-/// then needs a snapshot. In half of these the clients' topic is kept longer: then every message can be checked that
-/// is not read from the log itself. In some of them it may take so much room only.
+/// retention deletes within seconds, by size, by age or by both, and keeps little for a member that is down, which then
+/// needs a snapshot. In half of these the clients' topic has a longer retention: then every message that is not read
+/// from the log itself can be checked. In some of those the topic also has a size limit.
 ///
-/// `topicKibibytes` of the clients' topic are kept, whatever the log does: 0 if it is not kept longer.
+/// `topicKibibytes` of the clients' topic are kept regardless of the log's retention; 0 if the topic has no longer
+/// retention.
 record RetentionPlan(Retention.Limits limits, long forReplicasBytes, boolean isShort, long topicKibibytes) {
     static final long ALL = Long.MAX_VALUE >> 10;
     static final RetentionPlan EVERYTHING = new RetentionPlan(Retention.Limits.DEFAULT, 16L << 30, false, 0);

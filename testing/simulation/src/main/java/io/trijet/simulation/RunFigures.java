@@ -7,8 +7,8 @@ import java.util.Locale;
 ///
 /// - `events`: events in the virtual world.
 /// - `acknowledged`: messages that were acknowledged.
-/// - `elections`: terms that were opened.
-/// - `cuts`: log tails that were cut because they diverged from another member's.
+/// - `elections`: terms that were started.
+/// - `cuts`: log tails that were truncated because they diverged from another member's.
 /// - `recoveries`: processes that started with the data of an earlier one.
 record RunFigures(long events, long acknowledged, long elections, long cuts, long recoveries, long virtualNanos) {
     static final RunFigures NONE = new RunFigures(0, 0, 0, 0, 0, 0);
@@ -30,8 +30,7 @@ record RunFigures(long events, long acknowledged, long elections, long cuts, lon
         double minutes = Math.max(1, cpuNanos) / MINUTE;
         return String.format(
                 Locale.ROOT,
-                "per CPU minute: %,.0f events, %,.0f acknowledged messages, %,.0f elections, %,.0f cuts,"
-                        + " %,.0f recoveries; %.1f CPU minutes for %.1f virtual hours",
+                "per CPU minute: %,.0f events, %,.0f acknowledged messages, %,.0f elections, %,.0f" + " truncations, %,.0f recoveries; %.1f CPU minutes for %.1f virtual hours",
                 events / minutes,
                 acknowledged / minutes,
                 elections / minutes,

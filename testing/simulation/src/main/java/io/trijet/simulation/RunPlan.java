@@ -60,8 +60,8 @@ record RunPlan(
         faults = Collections.unmodifiableSet(faults.isEmpty() ? EnumSet.noneOf(Fault.class) : EnumSet.copyOf(faults));
     }
 
-    /// How many vote at least while the voters change: three, if one may lose its copy or be wrong about the time.
-    /// Until then as many, the first ones.
+    /// The minimum number of voters while the voters change: three, if one of them may lose its replica or have a
+    /// wrong clock. Before the first change, that many of the first nodes vote.
     int leastVoters() {
         boolean isOneEnough =
                 !faults.contains(Fault.WRONG_CLOCK) && faults.stream().noneMatch(Fault::takesOnlyCopy);

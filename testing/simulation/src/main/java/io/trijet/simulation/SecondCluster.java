@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/// A cluster that is formed anew with the configuration of the run's cluster, and so with its id and its folder in the
-/// archive, while that one runs: staging beside production, or an empty cluster after a disaster. Neither may harm the
-/// other's objects.
+/// A new cluster that is created with the configuration of the run's cluster, and thus with its id and its folder in
+/// the archive, while that cluster is running: staging next to production, or an empty cluster after a disaster.
+/// Neither may harm the other's objects.
 final class SecondCluster {
     private final SimulatedCluster first;
     private final Consumer<Violation> violated;

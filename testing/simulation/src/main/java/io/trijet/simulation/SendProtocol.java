@@ -15,7 +15,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Encodes sends as the official client does, and interprets the answers for a producer.
+/// Encodes sends as the official client does, and interprets the responses for a producer.
 final class SendProtocol {
     /// Total timeout of a send in the official client.
     static final long TIMEOUT_NANOS = 3_000 * RunPlan.MILLI;
@@ -96,7 +96,7 @@ final class SendProtocol {
         return text == null ? -1 : Long.parseLong(text);
     }
 
-    /// What the producer tells the broker when it decides the message's transaction.
+    /// The offset that the producer sends to the broker when it ends the message's transaction.
     static long physicalOffset(SimulatedClient.Reply reply) {
         if (!(reply instanceof SimulatedClient.Reply.Answered(var frame))) return -1;
         var text = frame.fields().get("msgId");

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Finds a smaller run of a seed that still breaks the same check: fewer kinds of faults, less time with
-/// faults, fewer clients, fewer nodes.
+/// Finds a smaller run of a seed that still fails the same check: fewer kinds of faults, less time with faults, fewer
+/// clients, fewer nodes.
 ///
 /// Keeps a step only if the first failing check is still the one of the whole run. Bounded: tries every kind
 /// of fault once per round, and ends after a round without progress.

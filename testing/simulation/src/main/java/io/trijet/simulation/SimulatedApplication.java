@@ -4,7 +4,7 @@ package io.trijet.simulation;
 import io.trijet.world.World;
 import java.util.random.RandomGenerator;
 
-/// An application on a client machine: it does one thing after the other until it is told to stop.
+/// An application on a client machine that performs one action after another until it is stopped.
 abstract class SimulatedApplication {
     final SimulatedClient caller;
     final ClientRoutes router;
@@ -15,7 +15,7 @@ abstract class SimulatedApplication {
     private boolean isStopped;
     private boolean isBusy;
 
-    /// `name` tells its random numbers from those of others.
+    /// `name` selects the application's own random stream.
     SimulatedApplication(SimulatedClient caller, String topic, String name) {
         this.caller = caller;
         world = caller.cluster().world();

@@ -28,11 +28,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// An operator who backs the cluster up again and again amid its faults, over links that are slow or break, on a
-/// machine that dies or whose disk is full. In the end one directory is restored as the last run has left it.
+/// An operator who repeatedly backs up the cluster during its faults, over slow or breaking links, on a machine that
+/// crashes or whose disk is full. At the end one directory is restored in the state that the last run left it in.
 ///
-/// The restored cluster must have all that was acknowledged before its backup began, and serve all that it
-/// acknowledges itself, also after its own retention has deleted the restored log.
+/// The restored cluster must have every message that was acknowledged before its backup began, and serve every message
+/// that it acknowledges itself, even after its own retention has deleted the restored log.
 final class SimulatedBackups {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final long LAST_BACKUP_NANOS = 120 * RunPlan.SECOND;

@@ -74,7 +74,7 @@ final class SimulatedClient {
         return chance;
     }
 
-    /// Hears what brokers ask of this client. One listener.
+    /// Receives the requests that brokers send to this client. One listener only.
     void onRequest(BiConsumer<SimulatedMember, Frame> listener) {
         whenAsked = listener;
     }

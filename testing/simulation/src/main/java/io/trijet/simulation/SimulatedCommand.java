@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
 
-/// Runs a command that waits for its work, such as `backup` or `restore`, as a process on a simulated machine. The
-/// world goes on while it waits, so it must be called from outside the world's events.
+/// Runs a blocking command, such as `backup` or `restore`, as a process on a simulated machine. The world advances
+/// while it waits, so it must be called from outside the world's events.
 final class SimulatedCommand {
     private static final long LONGEST_NANOS = 3_600 * RunPlan.SECOND;
 
@@ -38,7 +38,7 @@ final class SimulatedCommand {
         LogThread.Waiting waiting = answer -> {
             world.runUntil(() -> answer.isDone() || !machine.isUp(), LONGEST_NANOS);
             if (!machine.isUp()) throw new CompletionException(new IOException("the process has ended"));
-            assert answer.isDone() : "a command waits for ever";
+            assert answer.isDone() : "a command waits forever";
         };
         try (var thread = new LogThread(machine.lane("logs"), machine.clock(), machine.meter(), waiting, () -> {})) {
             return Optional.of(work.run(environment, thread));

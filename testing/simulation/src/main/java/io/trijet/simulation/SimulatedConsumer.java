@@ -13,9 +13,9 @@ import io.trijet.simulation.checker.QueueId;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A consumer application that reads one queue for a group. It pulls, commits its progress, asks for the
-/// queue's end now and then, and sometimes restarts from the committed offset. Also reads from replicas, as
-/// official clients do if told to.
+/// A consumer application that reads one queue for a group. It pulls, commits its offset, periodically queries the
+/// queue's end, and sometimes restarts from the committed offset. It also reads from followers, as official clients do
+/// when the broker suggests it.
 final class SimulatedConsumer extends SimulatedApplication {
     private static final long HOLD_MILLIS = 1_000;
     private static final long TIMEOUT_NANOS = 4_000 * RunPlan.MILLI;
@@ -29,8 +29,8 @@ final class SimulatedConsumer extends SimulatedApplication {
     private long nextOffset;
     private long routedNanos;
     private long answeredPullNanos;
-    /// A group without progress is told the end of a queue that retention has emptied, and later nothing: until a
-    /// commit was acknowledged that is no step back.
+    /// A group without a committed offset is given the end of a queue that retention has emptied, and later no
+    /// offset at all. Until a commit has been acknowledged, that does not count as moving backwards.
     private long lastTold;
 
     private boolean hasCommitted;
@@ -246,7 +246,7 @@ final class SimulatedConsumer extends SimulatedApplication {
 
     static long number(Frame frame, String name) {
         var text = frame.fields().get(name);
-        if (text == null) throw new AssertionError("an answer of code " + frame.code() + " without " + name);
+        if (text == null) throw new AssertionError("a response with code " + frame.code() + " lacks " + name);
         return Long.parseLong(text);
     }
 }

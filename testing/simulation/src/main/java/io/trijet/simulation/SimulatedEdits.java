@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// An operator who edits the cluster amid the other faults (`EDIT_SETTINGS`): sets and unsets `retention` and
-/// `retention-size` for the cluster or a node, gives the clients' topic more queues, and makes its own time and size
-/// larger and smaller.
+/// An operator who edits the cluster during the other faults (`EDIT_SETTINGS`): sets and unsets `retention` and
+/// `retention-size` for the cluster or a node, adds queues to the clients' topic, and raises and lowers the topic's own
+/// retention time and size.
 ///
-/// The topic never gets less room than the plan gives it, and has the plan's attributes again at the end.
+/// The topic's size limit is never set below the plan's, and the topic has the plan's attributes again at the end.
 final class SimulatedEdits {
     private static final long MAX_PAUSE_NANOS = 3 * RunPlan.SECOND;
     private static final long TIMEOUT_NANOS = 3 * RunPlan.SECOND;

@@ -16,8 +16,8 @@ import io.trijet.simulation.checker.FifoRoutes;
 import io.trijet.simulation.checker.Violation;
 import java.util.function.Consumer;
 
-/// A FIFO topic in a cluster that gets another shard. An operator creates it on the initial shards, changes its queues,
-/// and closes and opens broker names; automatic creation tries to spread it; a producer keeps asking for its route.
+/// A FIFO topic in a cluster that gains a shard. An operator creates it on the initial shards, changes its queues, and
+/// closes and opens shards; automatic topic creation tries to spread it; a producer keeps querying its route.
 final class SimulatedFifoTopic {
     private static final String TOPIC = "fifo";
     private static final int MAX_QUEUES = 6;

@@ -15,8 +15,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// All applications of one run: producers, consumers, and, in some runs, transactions, delayed messages and consumers
-/// that pop.
+/// All applications of one run: producers, consumers, and, in some runs, transactions, delayed messages and POP
+/// consumers.
 final class SimulatedLoad {
     static final String TOPIC = "orders";
 

@@ -56,7 +56,8 @@ final class SimulatedMember {
     private boolean wasWiped;
     private boolean isOld;
     private boolean isAbsent;
-    /// What other members tell a process that begins with an empty disk, before it becomes a broker.
+    /// The node list that other members send to a process that starts with an empty disk, before it becomes a
+    /// broker.
     private NodeList nodes = NodeList.AS_FORMED;
 
     /// `configured` is its configuration as a new process reads it; `cluster` is that to which a broker belongs, as it
@@ -126,7 +127,7 @@ final class SimulatedMember {
         return connections.stream().anyMatch(connection -> !connection.isClosedAtServer());
     }
 
-    /// Refuses or accepts clients, as the server's listener does.
+    /// Rejects or accepts clients, as the server's listener does.
     private void environment(Optional<String> shutBecause) {
         isShut = shutBecause.isPresent();
         shutBecause.ifPresent(why -> connections.forEach(connection -> connection.close(why)));
@@ -177,7 +178,7 @@ final class SimulatedMember {
         }
     }
 
-    /// Sets the disk back to its state at the time of the copy. Nobody restores to a full disk.
+    /// Rolls the disk back to its state at the time of the copy. A restore never goes to a full disk.
     void restore(DiskSnapshot copy) {
         wasWiped = true;
         machine.disk().faults().clear();
@@ -189,7 +190,7 @@ final class SimulatedMember {
         });
     }
 
-    /// Whether its next process is one of version 0.1.0, as far as the others can tell.
+    /// Sets whether its next process appears to the others as version 0.1.0.
     void isOld(boolean old) {
         isOld = old;
     }
@@ -277,7 +278,7 @@ final class SimulatedMember {
         });
     }
 
-    /// As the server's thread for that does, a while after it hears of them.
+    /// Opens new shards some time after learning of them, as the server's dedicated thread does.
     private void openNewShards(ShardOpener opener) {
         var lane = machine.lane(OPENING);
         var clock = machine.environment().clock();
@@ -301,7 +302,7 @@ final class SimulatedMember {
         return machine.isUp() && leaving.filter(GracefulStop::isUnderWay).isPresent();
     }
 
-    /// Starts a process with another configuration, which must refuse, and ends it. True if it named the
+    /// Starts a process with another configuration, which it must reject, and stops it. True if it gave the
     /// configuration as the reason.
     boolean refuses(NodeConfig other) {
         var environment = machine.start();
@@ -309,7 +310,7 @@ final class SimulatedMember {
         machine.lane(config.shards().getFirst()).run(() -> {
             try {
                 var begun = new BrokerNode(other, environment);
-                whenEnded.accept(this, new IllegalStateException("began with an old configuration: " + begun.view()));
+                whenEnded.accept(this, new IllegalStateException("started with an old configuration: " + begun.view()));
             } catch (IOException | NodeDied e) {
                 said.add(String.valueOf(e.getMessage()));
             }

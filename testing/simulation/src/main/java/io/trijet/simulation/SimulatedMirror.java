@@ -24,8 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// The machine of the mirror in one direction: runs the production `Mirror`, starts it again when it dies, and has
-/// links that are far, cut, or hold a send back until the mirror has given it up.
+/// The machine of the mirror in one direction: runs the production `Mirror` and restarts it when it dies. Its links
+/// have high latency, get cut, or delay a send until the mirror has given up on it.
 final class SimulatedMirror {
     private static final long RESTART_NANOS = 1_500 * RunPlan.MILLI;
     private static final long HELD_NANOS = 6 * RunPlan.SECOND;

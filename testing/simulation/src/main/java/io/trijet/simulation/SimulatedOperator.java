@@ -8,9 +8,9 @@ import io.trijet.world.World;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// An operator who switches the leader by hand. In modes without elections it promotes a live member if there
-/// has been no leader for a while, or one that asks for another, tries another one if refused, and accepts data
-/// loss only if the plan says so.
+/// An operator who changes the leader manually. In modes without elections it promotes a live member if there has been
+/// no leader for a while, or if the leader asks to be replaced. It tries another member if rejected, and accepts data
+/// loss only if the plan allows it.
 final class SimulatedOperator {
     private static final long GLANCE_NANOS = 500 * RunPlan.MILLI;
     private static final long PATIENCE_NANOS = 2_000 * RunPlan.MILLI;
@@ -45,7 +45,7 @@ final class SimulatedOperator {
         return hasPromoted;
     }
 
-    /// Moves the leadership to any running member, whoever leads now.
+    /// Moves leadership to any running member, regardless of the current leader.
     void promoteSomebody() {
         List<SimulatedMember> able =
                 cluster.members().stream().filter(SimulatedMember::isServing).toList();

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// All consumers of a run that pop: a third of the runs have some.
+/// All POP consumers of a run. A third of the runs have some.
 final class SimulatedPops {
     /// By clocks that run at different speeds.
     private static final long APART_NANOS = 50 * RunPlan.MILLI;
@@ -107,7 +107,7 @@ final class SimulatedPops {
         }
     }
 
-    /// A leader may go by its own clock until it has heard from a majority.
+    /// A leader may rely on its own clock until it has received a majority's clock readings.
     private boolean isTimeKnown() {
         var faults = cluster.plan().faults();
         return !faults.contains(Fault.CLOCK_JUMP) && !faults.contains(Fault.WRONG_CLOCK);
@@ -129,7 +129,7 @@ final class SimulatedPops {
         popped.checkGiven(report);
         cluster.situations().met(Situation.POPPED_MESSAGE_DEAD, popped.checkDead(dead, report));
         if (group != PopGroup.IMPATIENT && popped.redrivenCount() > 0)
-            report.accept(group.named() + " was given dead letters of another group");
+            report.accept(group.named() + " received dead letters of another group");
         if (!isTimeKnown() || !group.acknowledges()) return;
         if (group == PopGroup.RETURNING)
             popped.checkDone(logs.apply(group.topic()), absent.orElseThrow()::isOwed, dead, report);

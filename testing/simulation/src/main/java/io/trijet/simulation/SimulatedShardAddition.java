@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// An operator who gives the cluster its last shard while everything else goes wrong, and restarts the nodes whose disk
-/// failed to open it.
+/// An operator who adds the cluster's last shard during the other faults, and restarts the nodes whose disk failed to
+/// open it.
 final class SimulatedShardAddition {
     private static final long MOST_PAUSE_NANOS = 3 * RunPlan.SECOND;
     private static final long AGAIN_NANOS = RunPlan.SECOND;

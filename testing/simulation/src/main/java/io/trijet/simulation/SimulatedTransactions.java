@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// An application that sends messages in transactions, as the stock client would: it stores a half message,
-/// ends its own transaction, and tells the broker without waiting for an answer. Of some it does not tell, or
-/// does not know yet when the broker asks first.
+/// An application that sends transactional messages as the official client would: it stores a half message, ends its
+/// local transaction, and notifies the broker without waiting for a response. For some it sends no notification, or
+/// does not know the outcome yet at the broker's first check.
 final class SimulatedTransactions extends SimulatedApplication {
     static final String TOPIC = "payments";
 

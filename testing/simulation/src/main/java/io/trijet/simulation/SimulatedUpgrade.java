@@ -7,8 +7,8 @@ import io.trijet.world.World;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// An operator who upgrades a cluster from version 0.1.0 while it is under load: gives one node after the other the
-/// new version, now and then the old one again, and ends the upgrade when all have the new one.
+/// An operator who upgrades a cluster from version 0.1.0 under load: upgrades one node at a time, occasionally rolls
+/// one back, and finishes the upgrade when all run the new version.
 final class SimulatedUpgrade {
     private static final long MOST_PAUSE_NANOS = 2 * RunPlan.SECOND;
     private static final long RESTART_NANOS = 100 * RunPlan.MILLI;
@@ -45,7 +45,7 @@ final class SimulatedUpgrade {
 
     private void step() {
         later(this::step);
-        // A power cut may take back what was only written.
+        // A power cut may lose what was written but not fsynced.
         if (isDone()) return;
         var old = cluster.members().stream().filter(SimulatedMember::isOld).toList();
         boolean goesBack = !hasAsked && chance.nextInt(8) == 0;

@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/// An operator who adds machines to the cluster, removes them, and changes which nodes vote, to any set, and how
-/// many keep each broker name, while everything else goes wrong. In the end all machines are there, and the last
-/// wanted ones vote in every shard. Meanwhile the cluster repairs copies by itself.
+/// An operator who, during the other faults, adds and removes machines, changes the voters to arbitrary sets, and
+/// changes the replication factor. At the end all machines are present, and the last requested voters vote in every
+/// shard. Meanwhile the cluster repairs replicas automatically.
 final class SimulatedVoterChanges {
     private static final long MOST_PAUSE_NANOS = 3 * RunPlan.SECOND;
     private static final long AGAIN_NANOS = RunPlan.SECOND;
@@ -74,7 +74,7 @@ final class SimulatedVoterChanges {
             if (member.isAbsent() && !asked.contains(member.id()) && joins.nextInt(3) == 0) member.askToJoin(asked);
     }
 
-    /// Not two, which a cluster refuses.
+    /// Never two voters, which a cluster rejects.
     private SortedSet<NodeId> any() {
         while (true) {
             var nodes = new TreeSet<NodeId>();
@@ -105,7 +105,7 @@ final class SimulatedVoterChanges {
 
     private void ask(BrokerNode broker) {
         var known = broker.nodeList();
-        // The answer to the wish by which they came or left may have been lost.
+        // The response to the request that added or removed them may have been lost.
         follow(known);
         var next = (known.isAsFormed() ? cluster.formedNodes() : isLast ? withNobodyAway(known) : known)
                 .after(wanted, coming(known), leaving(known))

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/// Runs one seed: forms a cluster, puts load and faults on it, repairs everything, waits until it works again,
+/// Runs one seed: creates a cluster, applies load and faults, repairs everything, waits until the cluster works again,
 /// and checks all guarantees.
 ///
 /// Safety: no check may fail, whatever the faults. Liveness: after the repair, sends must be acknowledged and

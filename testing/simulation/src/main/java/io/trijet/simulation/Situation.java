@@ -8,7 +8,7 @@ import io.trijet.shard.BrokerMetric;
 import io.trijet.storage.StorageMetric;
 import java.util.Optional;
 
-/// Situations that a suite of many seeds must have met at least once, so that it proves what it claims.
+/// Situations that a suite of many seeds must reach at least once to show that it covers what it claims.
 enum Situation {
     KILLED,
     /// A process was stopped gracefully.
@@ -135,7 +135,7 @@ enum Situation {
     READ_FROM_REPLICA(In.REPLICATED),
     CONSUMER_CAME_BACK,
     LOSS_COUNTED_IN_ASYNC(In.ASYNC),
-    /// A consumer asked for deleted messages and was told where to continue.
+    /// A consumer requested deleted messages and was redirected to a later offset.
     CONSUMER_MOVED_ON,
     /// A whole log was read for a checksum during normal operation.
     LOG_CHECKSUMMED,

@@ -3,7 +3,7 @@ package io.trijet.simulation;
 
 import io.trijet.world.LinkQuality;
 
-/// A machine whose disk or network is slow for long enough that it should give up its leads.
+/// A machine whose disk or network is slow for long enough that it should give up its leaderships.
 final class SlowMachines extends FaultSource {
     SlowMachines(FaultSource kind) {
         super(kind);

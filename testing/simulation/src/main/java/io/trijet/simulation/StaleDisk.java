@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A copy of a member's disk on which the member is started again later: a restored backup, or a volume that
-/// was rolled back.
+/// A copy of a member's disk from which the member is restarted later: a restored backup, or a volume that was rolled
+/// back.
 ///
-/// Restored only once every other member has heard of this one's progress after the copy. Otherwise the
-/// cluster cannot detect the copy, which is not its fault.
+/// It is restored only once every other member has seen this member's progress beyond the copy. Otherwise the cluster
+/// could not detect the rollback, through no fault of its own.
 final class StaleDisk {
     private static final long GLANCE_NANOS = 1_100 * RunPlan.MILLI;
     /// Members report their progress every second, and one message in thirty is lost: after so many moments
@@ -38,7 +38,7 @@ final class StaleDisk {
                     .ifPresent(view -> ends.put(shard, view.replication().end()));
     }
 
-    /// Waits until every other member has heard enough, then for `moreNanos`, and restores the copy.
+    /// Waits until every other member has seen enough progress, then for `moreNanos`, and restores the copy.
     void restoreLater(long moreNanos, Runnable down) {
         if (breaker.isStopped()) {
             breaker.copyIsGone();

@@ -12,7 +12,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Creates the clients' topic and groups on each broker name, as `mqadmin` does.
+/// Creates the clients' topic and groups on each shard, as `mqadmin` does.
 final class TopicSetup {
     private static final long TIMEOUT_NANOS = 3_000 * RunPlan.MILLI;
     private static final long AGAIN_NANOS = 200 * RunPlan.MILLI;

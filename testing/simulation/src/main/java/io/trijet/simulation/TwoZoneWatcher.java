@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// Checks under `ack-zones = 2` that what a leader makes safe is on disks in two zones.
+/// Checks under `ack-zones = 2` that everything below a leader's safe end is on disk in two zones.
 ///
-/// It compares a leader's safe end with what the members have persisted a moment *later*. So it judges only times in
-/// which every member runs on and answers, and only a safe end that has risen under one leader.
+/// It compares a leader's safe end with what the members have persisted a moment *later*. It therefore checks only
+/// periods in which every member keeps running and responding, and only a safe end that has advanced under one leader.
 final class TwoZoneWatcher {
     private static final long LOOK_NANOS = 200 * RunPlan.MILLI;
 
@@ -86,7 +86,7 @@ final class TwoZoneWatcher {
                     .findFirst();
             // A new shard is not in a view yet, and a replica may have lost its log to damage.
             if (own.isEmpty() || !own.get().replication().trouble().isEmpty()) return;
-            // A forced recovery may have cut it since.
+            // A forced recovery may have truncated it since.
             if (!own.get().replication().recovery().generation().equals(lead.generation)) return;
             if (own.get().replication().persistedEnd() >= safeEnd)
                 zones.add(cluster.zones().of(view.self()));

@@ -5,8 +5,8 @@ import io.trijet.replication.ReplicationMode;
 import io.trijet.world.VirtualClock;
 import java.util.random.RandomGenerator;
 
-/// Machines whose wall clocks are wrong, by seconds or by months. Where there are others to compare with, most clocks
-/// are right at any time.
+/// Machines whose wall clocks are wrong, by seconds or by months. If there are other machines to compare with, most
+/// clocks are correct at any time.
 final class WrongClocks extends FaultSource {
     private static final long LEAST_MILLIS = 2_000;
     /// 2 s, doubled so often, is 97 days.

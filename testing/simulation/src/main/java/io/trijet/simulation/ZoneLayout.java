@@ -6,7 +6,7 @@ import io.trijet.replication.site.SiteSettings;
 import io.trijet.world.World;
 import java.util.Set;
 
-/// The zones of a run's nodes, which are dealt out in turn; `count` is 0 in a run without zones.
+/// The zones of a run's nodes, assigned round-robin; `count` is 0 in a run without zones.
 record ZoneLayout(int count, boolean needsTwoZones, boolean prefersLast) {
     static final ZoneLayout NONE = new ZoneLayout(0, false, false);
 

@@ -3,7 +3,7 @@ package io.trijet.world;
 
 import java.util.function.Predicate;
 
-/// Faults of one simulated disk, set by tests and by the simulator. All are off at first.
+/// Faults of one simulated disk, set by tests and by the simulator. All are off initially.
 ///
 /// A predicate on the file name lets a fault hit the log and spare other files.
 public final class DiskFaults {
@@ -31,7 +31,7 @@ public final class DiskFaults {
         this.whenStallMoved = whenStallMoved;
     }
 
-    /// The next `count` forces of such files fail; the bytes that they should have made durable are dropped.
+    /// The next `count` fsyncs of matching files fail; the bytes that they should have made durable are dropped.
     public void failForces(Predicate<String> files, int count) {
         failingForces = files;
         forcesToFail = count;
@@ -61,7 +61,7 @@ public final class DiskFaults {
         misdirectedBytes = bytes;
     }
 
-    /// A force that begins before the world's time `nanos` takes `longerNanos` more.
+    /// An fsync that begins before the world's time `nanos` takes `longerNanos` longer.
     public void slowUntil(long nanos, long longerNanos) {
         slowUntilNanos = nanos;
         slowerNanos = longerNanos;
@@ -71,7 +71,7 @@ public final class DiskFaults {
         return nowNanos < slowUntilNanos ? slowerNanos : 0;
     }
 
-    /// No force ends before the world's time `nanos`. A blocking force keeps its lane busy until then.
+    /// No fsync completes before the world's time `nanos`. A blocking fsync keeps its lane busy until then.
     public void stallUntil(long nanos) {
         stalledUntilNanos = nanos;
         whenStallMoved.run();

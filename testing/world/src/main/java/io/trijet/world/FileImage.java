@@ -10,10 +10,10 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Content of one simulated file, twice: in the page cache and on the medium, per sector of 512 bytes.
+/// The content of one simulated file in two versions, in the page cache and on the medium, tracked per 512-byte sector.
 ///
-/// A sector is dirty from its write until a force begins. Sectors of a force that has not ended are neither
-/// dirty nor durable: they are in its `Snapshot`.
+/// A sector is dirty from its write until an fsync begins. The sectors of an fsync in progress are neither dirty nor
+/// durable: they are in its `Snapshot`.
 final class FileImage {
     static final int SECTOR = 512;
 
@@ -32,7 +32,7 @@ final class FileImage {
 
     private Runnable whenResized = () -> {};
 
-    /// Sectors that a force must make durable.
+    /// The sectors that an fsync must make durable.
     static final class Snapshot {
         private final long length;
         private final int[] sectors;
@@ -129,7 +129,7 @@ final class FileImage {
         return shown.reinterpret(size, arena, _ -> shown.isMapped()).asReadOnly();
     }
 
-    /// Begins a force of the sectors that are dirty now.
+    /// Begins an fsync of the sectors that are dirty now.
     Snapshot beginForce() {
         int[] sectors = dirty.stream().toArray();
         var content = new byte[sectors.length * SECTOR];
@@ -141,21 +141,21 @@ final class FileImage {
         return snapshot;
     }
 
-    /// Ends a force successfully.
+    /// Completes an fsync successfully.
     void endForce(Snapshot snapshot) {
         if (!forcing.remove(snapshot)) return;
         for (int i = 0; i < snapshot.sectors.length; i++) settle(snapshot, i);
         durableLength = snapshot.length;
     }
 
-    /// Fails a force: some of its sectors reached the medium. The rest is dropped: clean in the cache, not
+    /// Fails an fsync: some of its sectors reached the medium. The rest are dropped: clean in the cache, but not
     /// durable.
     void failForce(Snapshot snapshot, RandomGenerator chance) {
         if (!forcing.remove(snapshot)) return;
         for (int i = 0; i < snapshot.sectors.length; i++) if (chance.nextInt(4) == 0) settle(snapshot, i);
     }
 
-    /// Ends every force that is under way: one that began later and ended now covers them.
+    /// Completes every fsync in progress: one that began later and has just completed covers them.
     void endForces() {
         for (var snapshot : List.copyOf(forcing)) endForce(snapshot);
     }
@@ -168,7 +168,7 @@ final class FileImage {
         if (!isLost) settle(sector, cached, (long) sector * SECTOR);
     }
 
-    /// Power cut: each sector without a finished force survives or not on its own, and so does the length.
+    /// Power cut: each sector without a completed fsync independently survives or is lost, and so does the length.
     /// Afterwards the cache equals the medium. Returns how many sectors were lost.
     int losePower(RandomGenerator chance, double survival) {
         int lost = 0;
@@ -194,7 +194,7 @@ final class FileImage {
         evictClean(0, cached.byteSize());
     }
 
-    /// Drops clean pages from the cache: bytes that a failed force dropped show their old content again.
+    /// Drops clean pages from the cache: bytes that a failed fsync dropped show their old content again.
     void evictClean(long position, long size) {
         for (int sector = sectorOf(position); sector < sectorOf(position + size); sector++) {
             if (!dirty.get(sector) && !isForcing(sector)) showPlatter(sector);

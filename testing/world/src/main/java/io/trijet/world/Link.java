@@ -4,8 +4,8 @@ package io.trijet.world;
 import io.trijet.environment.NodeId;
 import java.util.random.RandomGenerator;
 
-/// One direction of the simulated network between two machines: its quality, whether it is cut, and the
-/// messages under way.
+/// One direction of the simulated network between two machines: its quality, whether it is cut, and the messages in
+/// flight.
 final class Link {
     private static final long SECOND = 1_000_000_000;
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.world;
 
-/// Delay, loss, repetition, reordering and bandwidth of one direction of a link. A message takes
-/// `minDelayNanos` and an exponentially distributed extra of `meanExtraNanos`; with probability `tailChance`
-/// up to `tailNanos` more (the heavy tail). `loss`, `repeat` and `reorder` are probabilities per message;
-/// `bytesPerSecond` of 0 means no limit.
+/// Delay, loss, duplication, reordering and bandwidth of one direction of a link. A message takes `minDelayNanos` plus
+/// an exponentially distributed extra with mean `meanExtraNanos`, and with probability `tailChance` up to `tailNanos`
+/// more (the heavy tail). `loss`, `repeat` and `reorder` are probabilities per message; `bytesPerSecond` of 0 means no
+/// limit.
 public record LinkQuality(
         long minDelayNanos,
         long meanExtraNanos,

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// File names of one simulated directory, twice: as processes see them and as the medium has them. Each change
-/// that was not forced survives a power cut or not, on its own.
+/// The file names of one simulated directory in two versions: as processes see them and as they are on the medium. Each
+/// change that was not fsynced independently survives a power cut or is lost.
 final class NameTable {
     private final TreeMap<String, FileImage> seen = new TreeMap<>();
     private final TreeMap<String, FileImage> durable = new TreeMap<>();

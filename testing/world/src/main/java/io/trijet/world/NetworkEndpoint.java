@@ -44,7 +44,7 @@ final class NetworkEndpoint implements Network {
     @Override
     public void onReceive(String channel, Lane lane, Receiver receiver) {
         if (channels.put(channel, new Channel(lane, receiver)) != null)
-            throw new IllegalStateException("channel " + channel + " of " + self + " has a receiver");
+            throw new IllegalStateException("channel " + channel + " of " + self + " already has a receiver");
         for (var member : connected) lane.post(() -> receiver.connected(member));
     }
 
@@ -53,7 +53,7 @@ final class NetworkEndpoint implements Network {
         return network.queuedBytes(self, to);
     }
 
-    /// All machines of the world are connected already: those that did not know the member hear it again.
+    /// All machines of the world are already connected: those that did not know the member receive from it again.
     @Override
     public void admit(NodeId member, Address address) {
         if (!isConnected(member)) return;
@@ -76,7 +76,7 @@ final class NetworkEndpoint implements Network {
 
     void end(long nanos) {
         endedNanos = nanos;
-        // No receiver hears them any more, but they must leave the senders' queues.
+        // They have no receiver any more, but must still leave the senders' queues.
         resume();
     }
 

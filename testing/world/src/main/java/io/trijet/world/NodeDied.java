@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.world;
 
-/// Thrown by a disk call in which the process died: no code after that call runs. It is an error, so that the
-/// process's ordinary handlers do not catch it.
+/// Thrown by a disk call during which the process died, so that no code after that call runs. It is an `Error`, so that
+/// the process's ordinary handlers do not catch it.
 public final class NodeDied extends Error {
     private static final long serialVersionUID = 1;
 

@@ -10,10 +10,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.Set;
 
-/// Makes a process of this version pass for one of version 0.1.0 among the members of its shards.
+/// Makes a process of this version appear as version 0.1.0 to the members of its shards.
 ///
-/// Versions are negotiated in the hello, and only there: this one says that it speaks version 1 of the protocol,
-/// hears that the others do, and is deaf to those that no longer speak it.
+/// Versions are negotiated only in the hello. This process advertises protocol version 1, sees the others as version 1,
+/// and ignores those that no longer support it.
 public final class OlderMember {
     private static final byte OLD = 1;
     // In the hello of a shard's members.

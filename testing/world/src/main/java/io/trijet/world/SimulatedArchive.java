@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Object storage in memory, shared by all machines. It may be slow, refuse calls, lose answers, carry out a call after
-/// it was said to have failed, and be down for a while.
+/// In-memory object storage, shared by all machines. It may be slow, reject calls, lose responses, execute a call after
+/// reporting its failure, and be down for a while.
 public final class SimulatedArchive implements ObjectStorage {
     private static final long MILLI = 1_000_000;
 
@@ -37,7 +37,7 @@ public final class SimulatedArchive implements ObjectStorage {
         trouble = share;
     }
 
-    /// Refuses everything for so long.
+    /// Rejects all calls for this long.
     public void breakDown(long nanos) {
         downUntilNanos = world.nanos() + nanos;
     }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// One direction of a client's connection: bytes in order, in pieces, held back while the link is cut.
+/// One direction of a client's connection: bytes in order, in chunks, held back while the link is cut.
 final class SimulatedByteStream {
     private static final long RETRANSMIT_NANOS = 200_000_000;
     private static final int MAX_PIECES = 3;

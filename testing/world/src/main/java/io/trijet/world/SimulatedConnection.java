@@ -9,12 +9,11 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A client's connection to a node: two byte streams over simulated links, in order, cut into pieces at
-/// random.
+/// A client's connection to a node: two ordered byte streams over simulated links, split into chunks at random.
 ///
-/// Bytes sent during a network cut arrive after it heals, as with TCP's retransmissions, unless an end was
-/// closed meanwhile. The connection is reset if the node's process dies. If its machine loses power, the
-/// client gets no answer. The node sees it as a `Connection`; the client uses `send`, `hangUp` and `vanish`.
+/// Bytes sent during a partition arrive after it heals, as with TCP's retransmissions, unless an end was closed
+/// meanwhile. The connection is reset if the node's process dies. If its machine loses power, the client gets no
+/// response. The node sees it as a `Connection`; the client uses `send`, `hangUp` and `vanish`.
 public final class SimulatedConnection implements Connection {
     private final World world;
     private final Address remote;
@@ -80,7 +79,7 @@ public final class SimulatedConnection implements Connection {
         toServer.add(new byte[0], _ -> closeServerEnd());
     }
 
-    /// The client's machine loses power while it may be sending. The node is not told.
+    /// The client's machine loses power, possibly in the middle of a send. The node is not notified.
     public void vanish() {
         toServer.forget();
         hasVanished = true;

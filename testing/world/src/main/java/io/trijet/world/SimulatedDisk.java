@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
-/// A simulated disk: what was forced survives, the rest may not.
+/// A simulated disk: fsynced data survives, the rest may not.
 ///
-/// Every file has an image in the page cache and one on the medium, per sector of 512 bytes. `kill` ends the
-/// process (kill -9): the page cache stays. `losePower` cuts the machine's power: each unforced sector and
-/// each unforced name survives or not, by the seed. Both close all open files; the next process uses the same
-/// disk. `faults` makes calls fail; `rot` and `shorten` damage stored bytes. Also works without a lane: a call
-/// then only takes time.
+/// Every file has an image in the page cache and one on the medium, per 512-byte sector. `kill` ends the process (kill
+/// -9) and keeps the page cache. `losePower` cuts the machine's power: the seed decides for each sector and each file
+/// name that was not fsynced whether it survives. Both close all open files; the next process uses the same disk.
+/// `faults` makes calls fail; `rot` and `shorten` corrupt stored bytes. Also works without a lane: a call then only
+/// takes time.
 public final class SimulatedDisk implements Disk {
     private final SimulatedMedium medium;
     private final String path;
@@ -195,7 +195,7 @@ public final class SimulatedDisk implements Disk {
         isLockedByOther = isLocked;
     }
 
-    /// Sets the duration of a force. One in fifty takes ten times as long, unless both are equal.
+    /// Sets the duration of an fsync. One in fifty takes ten times as long, unless both bounds are equal.
     public void forceTakes(long minNanos, long maxNanos) {
         medium.force(minNanos, maxNanos);
     }

@@ -6,8 +6,7 @@ import java.util.function.Consumer;
 
 /// A lane in virtual time, on the event loop of its process.
 ///
-/// If its process dies, its tasks are dropped and it never runs again. While the process is paused, tasks
-/// collect.
+/// If its process dies, its tasks are dropped and it never runs again. While the process is paused, tasks accumulate.
 public final class SimulatedLane implements Lane {
     public static final int DEFAULT_CAPACITY = 10_000;
 

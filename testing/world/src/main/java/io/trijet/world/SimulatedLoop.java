@@ -7,9 +7,9 @@ import java.util.ArrayDeque;
 
 /// The event loop of one process in virtual time: all lanes of the process share it, as they do in the server.
 ///
-/// A pass runs the ready tasks, the tasks that those post, one turn of yielded tasks, and the deferred tasks.
-/// Time that a pass takes delays everything else on the loop: whatever arrives meanwhile waits for the next
-/// pass. Like Netty's loop it breaks off a pass whose tasks go on for `LONGEST_PASS_NANOS`, and not before.
+/// A pass runs the ready tasks, the tasks that those post, one turn of yielded tasks, and the deferred tasks. The time
+/// that a pass takes delays everything else on the loop: whatever arrives meanwhile waits for the next pass. Like
+/// Netty's loop, it ends a pass early only once its tasks have run for `LONGEST_PASS_NANOS`.
 final class SimulatedLoop {
     static final long LONGEST_PASS_NANOS = 1_000_000_000;
 

@@ -35,7 +35,7 @@ final class SimulatedMedium {
     private long maxForceNanos = 400 * MICRO;
     private long readNanosPerKib;
 
-    /// A force that has not ended.
+    /// An fsync in progress.
     private record Pending(long dueNanos, Runnable end) {}
 
     SimulatedMedium(World world, String name) {
@@ -130,7 +130,7 @@ final class SimulatedMedium {
         maxForceNanos = maxNanos;
     }
 
-    /// End of a force that begins now, without stalls.
+    /// The completion time of an fsync that begins now, without stalls.
     long forceEndNanos() {
         long took = minForceNanos + latency.nextLong(Math.max(1, maxForceNanos - minForceNanos));
         // One in fifty is slow, as on real disks.
@@ -138,7 +138,7 @@ final class SimulatedMedium {
         return world.nanos() + took + faults.slowerNanos(world.nanos());
     }
 
-    /// Blocks until the force ends.
+    /// Blocks until the fsync completes.
     void awaitForce() {
         long end = Math.max(forceEndNanos(), faults.stalledUntilNanos());
         world.spend(end - world.nanos());

@@ -192,7 +192,7 @@ public final class SimulatedNetwork {
         for (var endpoint : new NetworkEndpoint[] {first, second}) {
             var peer = endpoint == first ? other : one;
             endpoint.arrive(() -> {
-                // One end of an older connection still exists: that end is told now.
+                // One end of an older connection still exists: that end is notified now.
                 endpoint.lost(peer);
                 endpoint.connected(peer);
             });

@@ -14,8 +14,8 @@ import java.util.function.LongConsumer;
 
 /// A simulated machine with a disk, a clock and a network address, on which processes run one after another.
 ///
-/// `start` begins a process and returns its `Environment`. `kill` ends it like kill -9, `cutPower` like a
-/// power cut. A task that throws ends the process too and calls `whenFailed`; by default the exception leaves
+/// `start` begins a process and returns its `Environment`. `kill` ends it like kill -9, `cutPower` like a power cut. A
+/// task that throws also ends the process and calls `whenFailed`; by default the exception propagates out of
 /// `World.step`.
 public final class SimulatedNode {
     private final World world;
@@ -112,7 +112,7 @@ public final class SimulatedNode {
         whenFailed = changed;
     }
 
-    /// Sets how many tasks a lane of the next process takes before `offer` refuses.
+    /// Sets how many tasks a lane of the next process accepts before `offer` rejects them.
     public void laneCapacity(int tasks) {
         laneCapacity = tasks;
     }

@@ -3,8 +3,8 @@ package io.trijet.world;
 
 import io.trijet.environment.Clock;
 
-/// A simulated node's clock. Monotonic time has its own origin and speed and never jumps; the wall clock jumps
-/// when a test says so.
+/// A simulated node's clock. Monotonic time has its own origin and speed and never jumps; the wall clock jumps when a
+/// test sets it.
 public final class VirtualClock implements Clock {
     /// 2026-01-01T00:00:00Z.
     public static final long FIRST_WALL_MILLIS = 1_767_225_600_000L;
@@ -23,7 +23,7 @@ public final class VirtualClock implements Clock {
     /// `driftPerMillion`: how many microseconds a second the clock is too fast.
     public VirtualClock(World world, long originNanos, long driftPerMillion) {
         if (Math.abs(driftPerMillion) > MILLION / 2)
-            throw new IllegalArgumentException("drift must be within half, was " + driftPerMillion + " ppm");
+            throw new IllegalArgumentException("drift must be within 50 %, was " + driftPerMillion + " ppm");
         this.world = world;
         this.originNanos = originNanos;
         this.driftPerMillion = driftPerMillion;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// were scheduled.
 ///
 /// Time jumps from event to event. Owned by one thread. The same seed and the same calls give the same events;
-/// `traceHash` tells whether two runs were the same.
+/// `traceHash` shows whether two runs were identical.
 public final class World {
     private static final long FNV_PRIME = 0x100000001b3L;
 

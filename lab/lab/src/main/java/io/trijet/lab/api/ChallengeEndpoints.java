@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The paths of level 14, all by GET, and their parameters: checked here, done in `Challenge`.
+/// The endpoints of level 14, all GET. Validates their parameters and delegates to `Challenge`.
 public record ChallengeEndpoints(
         Challenge challenge, ClusterObserver observer, Operations operations, ToolRunner errands)
         implements LabServer.Endpoints {

@@ -10,8 +10,8 @@ import io.trijet.lab.watch.ClusterView;
 import io.trijet.lab.watch.State;
 import java.util.Optional;
 
-/// The lab's cluster, as what is told of it is read: processes from their supervisor, groups from their nodes, and
-/// what the lab did.
+/// Reads the state of the lab's cluster: processes from the supervisor, shards from the nodes, and the lab's own
+/// actions.
 public record ClusterReader(
         Supervisor supervisor, ClusterObserver observer, Challenge challenge, Evidence evidence, Faults faults) {
     /// What one look gives, if there is a cluster. Called by one thread only.

@@ -10,8 +10,8 @@ import io.trijet.tools.wire.OwnCredentials;
 import java.io.IOException;
 import java.util.Optional;
 
-/// The users of the lab's cluster, as its nodes know them now. While no node answers, only the lab's own user gets in:
-/// somebody must be able to start them.
+/// The current users of the lab's cluster, as its nodes report them. While no node responds, only the lab's own user is
+/// admitted, so that the nodes can still be started.
 public record ClusterUsers(Supervisor supervisor, NodeApiClient http) implements LabAccess.Users {
     @Override
     public Optional<String> refusal(Credentials given, Action action) {
@@ -30,6 +30,6 @@ public record ClusterUsers(Supervisor supervisor, NodeApiClient http) implements
             Thread.currentThread().interrupt();
         }
         if (OwnCredentials.are(given)) return Optional.empty();
-        return Optional.of("no node answers, and only the user in the lab's own file is known without them");
+        return Optional.of("no node responds, so only the user in the lab's own file can be authenticated");
     }
 }

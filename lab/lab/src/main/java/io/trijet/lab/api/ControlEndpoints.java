@@ -28,9 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Endpoints under `/v1` that change something: the same powers as `Challenge` for programs, by POST and DELETE.
+/// Mutating endpoints under `/v1`: the functions of `Challenge` for programs, by POST and DELETE.
 ///
-/// What takes its time is an operation; a caller waits for its end unless it says how long (`?wait=`).
+/// Long-running work is an operation. A caller waits for it to finish unless it sets a time limit (`?wait=`).
 public record ControlEndpoints(
         ClusterReader cluster,
         ClusterGrowth growth,
@@ -203,7 +203,7 @@ public record ControlEndpoints(
                 .filter(one -> Integer.toString(one.number()).equals(number))
                 .findFirst()
                 .orElseThrow(
-                        () -> new LabProblem(404, "there is no bug " + number, "bugs are 1 to " + Bug.values().length));
+                        () -> new LabProblem(404, "unknown bug " + number, "bugs are numbered 1 to " + Bug.values().length));
         return operate(
                 request,
                 "bug-" + bug.number(),
@@ -217,7 +217,7 @@ public record ControlEndpoints(
         return new Followed(
                 operations,
                 "stand-still",
-                "your nodes make room for another command's clusters",
+                "your nodes are stopped while another command runs its own clusters",
                 (_, listener) -> errands.standStill(listener));
     }
 

@@ -27,11 +27,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Server-sent events: the state twice a second, what happens with its number, operations that change.
+/// Server-sent events: the state twice a second, numbered cluster events, and changes of operations.
 ///
-/// Each listener is served by the thread of its request. Whoever publishes never waits for it: a listener for
-/// whom too much waits, or whose connection takes nothing for too long, is disconnected, and may come back
-/// with the number of the last happening it has.
+/// Each listener is served by the thread of its request, and publishers never block on it. A listener whose backlog
+/// grows too large, or whose connection stalls for too long, is disconnected and may reconnect with the id of the last
+/// event it received.
 public final class EventStream implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
@@ -117,7 +117,7 @@ public final class EventStream implements AutoCloseable {
         if (!listeners.isEmpty()) toAll(told(happening));
     }
 
-    /// Something without a number, which is told once to those who listen now.
+    /// Publishes an event without an id. It is delivered once, to the current listeners only.
     public void publish(String event, Object page) {
         if (!listeners.isEmpty()) toAll(new Told(event, "", AnswerJson.text(page)));
     }
@@ -160,12 +160,12 @@ public final class EventStream implements AutoCloseable {
     }
 
     private synchronized Listener admit() {
-        if (isClosed) throw new LabProblem(503, "the lab is closing", "start it again");
+        if (isClosed) throw new LabProblem(503, "the lab is shutting down", "start it again");
         if (listeners.size() >= limits.listeners()) {
             throw new LabProblem(
                     503,
-                    limits.listeners() + " listeners have the event stream open, and no more are served",
-                    "close a page, or ask for /v1/state and /v1/history?since=ID instead");
+                    limits.listeners() + " listeners have the event stream open, which is the limit",
+                    "close a browser tab, or poll /v1/state and /v1/history?since=ID instead");
         }
         var listener = new Listener(limits.waiting());
         listeners.add(listener);
@@ -182,8 +182,8 @@ public final class EventStream implements AutoCloseable {
         } catch (NumberFormatException e) {
             throw new LabProblem(
                     400,
-                    "'" + given.get() + "' is not the number of an event",
-                    "leave Last-Event-ID away to begin now",
+                    "'" + given.get() + "' is not a valid event id",
+                    "omit Last-Event-ID to start from now",
                     e);
         }
     }
@@ -196,7 +196,8 @@ public final class EventStream implements AutoCloseable {
             emit(event.build());
         }
 
-        /// To whoever begins now. It has a number to come back with before anything happens.
+        /// The first message to a new listener. It carries an id, so the listener can resume even if no event
+        /// has occurred yet.
         void writeFirst(Optional<State> state, long newestId) {
             var id = Long.toString(newestId);
             if (state.isPresent()) write(new Told("state", id, AnswerJson.text(state.get())));
@@ -214,8 +215,8 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    /// How it stands, then what was missed. The listener is registered already: what happens meanwhile waits
-    /// in its queue, and may be among what is read here too. Returns the number of the last that was told.
+    /// Sends the current state, then the missed events. The listener is already registered, so concurrent events
+    /// wait in its queue and may also be among those read here. Returns the id of the last event sent.
     private long begin(Line line, EventLog eventLog, OptionalLong after) {
         if (after.isEmpty()) {
             line.writeFirst(latest, eventLog.after(Long.MAX_VALUE).newestId());
@@ -249,6 +250,6 @@ public final class EventStream implements AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
-        for (var listener : listeners) listener.disconnect("the lab is closing");
+        for (var listener : listeners) listener.disconnect("the lab is shutting down");
     }
 }

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Endpoints under `/v1` that only read: as JSON or, with `?format=table`, for people; and the stream of events.
+/// Read-only endpoints under `/v1`, as JSON or, with `?format=table`, as text tables; and the event stream.
 public record LiveApi(
         Watch watch, ClusterReader cluster, EventStream events, Operations operations, Comparisons comparisons)
         implements LabServer.Endpoints {
@@ -87,7 +87,7 @@ public record LiveApi(
                 case "json" -> page.answer(request);
                 case "table" -> Reply.text(table.read(request));
                 default ->
-                    throw LabProblem.badParameter("format=" + format + " is unknown", "format is one of json, table");
+                    throw LabProblem.badParameter("format=" + format + " is unknown", "format must be json or table");
             };
         });
     }
@@ -146,7 +146,7 @@ public record LiveApi(
                     after.newestId(),
                     watch.samples().all());
         } catch (NumberFormatException e) {
-            throw new LabProblem(400, "since=" + given + " is not a number", "since is the number of a happening", e);
+            throw new LabProblem(400, "since=" + given + " is not a number", "since must be an event id", e);
         }
     }
 }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/// The routes that the views of topics, consumers and messages read, the same as those of a node's console: passed on
-/// to a node that answers, since each of them knows the whole cluster.
+/// The routes behind the topic, consumer and message views, the same as in a node's console. Requests are forwarded to
+/// any node that responds, since every node knows the whole cluster.
 public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements LabServer.Endpoints {
     private static final String PATH = "/v1/console/";
     private static final Duration QUICK = Duration.ofSeconds(5);
@@ -59,7 +59,7 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
                 // It may hang, or have died just now.
             }
         }
-        throw new LabProblem(503, "no node answers", "start one: ./trijet up, or the buttons of the Overview");
+        throw new LabProblem(503, "no node answers", "start one with ./trijet up, or with the buttons on the Overview page");
     }
 
     /// Only one node is given it: if the answer is lost, what became of it is not known.
@@ -70,8 +70,8 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
         } catch (IOException e) {
             throw new LabProblem(
                     504,
-                    node.name() + " did not answer, so it may be done or not",
-                    "load the page again: it shows what is in force",
+                    node.name() + " did not respond; the request may or may not have been applied",
+                    "reload the page to see the current state",
                     e);
         }
     }

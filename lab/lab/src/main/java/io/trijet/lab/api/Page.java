@@ -10,7 +10,7 @@ import io.trijet.lab.http.Routes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// The answer at `/`: for a browser the dashboard, for curl a list of links. `url` is where the lab is.
+/// The response at `/`: the dashboard for a browser, a list of links for curl. `url` is the lab's address.
 public record Page(String url) implements LabServer.Endpoints {
     private static final PageFiles DASHBOARD = new PageFiles("/io/trijet/lab/web/", "public");
     private static final List<String> LEVEL_14 = List.of(
@@ -38,7 +38,7 @@ public record Page(String url) implements LabServer.Endpoints {
         routes.get("/assets/{name}", request -> (Reply) response -> {
             if (DASHBOARD.asset(response, request.path().pathParameters().get("name"))) return;
             response.status(Status.NOT_FOUND_404);
-            text("no such file: load / again\n").write(response);
+            text("no such file: reload /\n").write(response);
         });
     }
 
@@ -51,7 +51,7 @@ public record Page(String url) implements LabServer.Endpoints {
         var text = new StringBuilder("Level 14, all by GET:\n");
         for (var name : LEVEL_14)
             text.append(url + ChallengeEndpoints.PREFIX + name).append('\n');
-        text.append("\nThe same powers for programs (GET often takes ?format=table, POST a JSON object):\n");
+        text.append("\nThe same functions for programs (most GETs accept ?format=table, POSTs take a JSON" + " object):\n");
         for (var line : routes.summary("/v1", url)) text.append(line).append('\n');
         return text.toString();
     }

@@ -12,7 +12,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/// The answers of `?format=table`: the same values for people at a terminal. Pure.
+/// Formats the responses of `?format=table`: the same values as text tables for a terminal. Pure.
 final class Tables {
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS").withZone(ZoneId.systemDefault());

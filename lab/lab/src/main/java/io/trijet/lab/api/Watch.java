@@ -23,10 +23,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Observer that looks at the cluster twice a second, whether anybody asks or not: tells what happened, takes a
-/// sample each second, and has the whole picture ready.
+/// Polls the cluster twice a second, regardless of requests: publishes events, takes a sample each second, and caches
+/// the complete state.
 ///
-/// One thread of its own looks; the picture is read on any.
+/// Polls on its own thread; the state may be read from any thread.
 public final class Watch implements AutoCloseable {
     public static final Duration INTERVAL = Duration.ofMillis(500);
 
@@ -51,7 +51,7 @@ public final class Watch implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("watch").unstarted(this::run);
     }
 
-    /// The listener hears each new picture.
+    /// The listener receives each new state.
     public static Watch start(ClusterReader cluster, EventLog eventLog, Consumer<State> listener) {
         var watch = new Watch(cluster, eventLog, listener);
         watch.thread.start();
@@ -90,7 +90,7 @@ public final class Watch implements AutoCloseable {
         }
     }
 
-    /// A look that goes wrong is one look less: whoever watches must go on.
+    /// A failed poll is skipped: monitoring must continue.
     private void look(boolean isSampling) throws InterruptedException {
         try {
             var before = picture.snapshot();
@@ -102,11 +102,11 @@ public final class Watch implements AutoCloseable {
             picture = picture(now);
             listener.accept(picture.state());
         } catch (RuntimeException e) {
-            LOG.error("a look at the cluster failed", e);
+            LOG.error("polling the cluster failed", e);
         }
     }
 
-    /// Also tells what the lab's own producer suffered in that second.
+    /// Also reports the failed sends and outages of the lab's own producer in that second.
     private Sample sample(ClusterSnapshot snapshot) {
         var sends = cluster.evidence().meter().look();
         for (var draft : happenings(sends, snapshot.atMillis())) eventLog.add(draft);
@@ -126,7 +126,7 @@ public final class Watch implements AutoCloseable {
             drafts.add(Draft.ofAll(nowMillis, Kind.SEND_FAILED, text));
         }
         for (var outage : sends.outages()) {
-            var text = "The lab's producer got no acknowledgement for " + outage.durationMillis() + " ms.";
+            var text = "The lab's producer received no acknowledgement for " + outage.durationMillis() + " ms.";
             drafts.add(Draft.ofAll(outage.endMillis(), Kind.OUTAGE, text).lasting(outage.durationMillis()));
         }
         return drafts;

@@ -13,7 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The lab's JSON, field by field. Names are part of the contract with curl sessions, the CLI and the dashboard.
+/// The lab's JSON responses, field by field. The field names are part of the contract with curl sessions, the CLI and
+/// the dashboard.
 public final class Answers {
     private Answers() {}
 
@@ -81,17 +82,13 @@ public final class Answers {
         public static String howToSwitch(ClusterView view) {
             if (view.mode().electsLeaders()) {
                 return view.hasMajority()
-                        ? "Nothing to do: the nodes that run elect a new master by themselves, leaderStatus shows it;"
-                                + " to choose it: ./trijet leader transfer --to NODE, or"
-                                + " curl .../challenge/level14/transfer?node=NODE."
-                        : "Too few nodes run to elect a master: start more with startSlave.";
+                        ? "Nothing to do: the running nodes elect a new master automatically, see leaderStatus. To" + " choose the master: ./trijet leader transfer --to NODE, or curl" + " .../challenge/level14/transfer?node=NODE."
+                        : "Too few nodes are running to elect a master: start more with startSlave.";
             }
             if (view.mode() == ClusterMode.SINGLE) {
-                return "There is nothing to switch to in mode single: start the node again with startMaster.";
+                return "Mode single has no failover: restart the node with startMaster.";
             }
-            return "Switching is manual in mode " + view.mode().word()
-                    + ": ./trijet promote NODE, or curl .../challenge/level14/promote?node=NODE; a former master that"
-                    + " is started again becomes a slave.";
+            return "Failover is manual in mode " + view.mode().word() + ": ./trijet promote NODE, or curl .../challenge/level14/promote?node=NODE. A former" + " master becomes a slave when it is restarted.";
         }
     }
 
@@ -120,7 +117,7 @@ public final class Answers {
             return new ReplicaStatus(
                     node.name(),
                     own.map(GroupAccount::role).orElse(""),
-                    isSilent ? "running, but does not answer" : node.process());
+                    isSilent ? "running, but not responding" : node.process());
         }
     }
 }

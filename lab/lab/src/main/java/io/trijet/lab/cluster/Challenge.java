@@ -39,7 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// The learner's curl session: what each endpoint of level 14 does, in plain calls. Knows nothing of HTTP.
+/// The learner's curl session: implements each endpoint of level 14 as a plain method, independent of HTTP.
 public final class Challenge {
     private static final Duration LEADS_SOON = Duration.ofSeconds(3);
     private static final Duration PROMOTES_WITHIN = Duration.ofSeconds(30);
@@ -53,7 +53,7 @@ public final class Challenge {
     private final EventLog eventLog;
     private final Function<ClusterMode, ClusterShape> forming;
 
-    /// `forming` tells what a new cluster of a mode is like.
+    /// `forming` supplies the settings of a new cluster for a given mode.
     public Challenge(
             Supervisor supervisor,
             ClusterObserver observer,
@@ -90,7 +90,7 @@ public final class Challenge {
     private List<NodePlan> master(NodePlan master) {
         if (supervisor.state(master).isRunning()) {
             throw LabProblem.conflict(
-                    master.name() + " runs but does not lead", "make a node that runs the master: promote?node=NODE");
+                    master.name() + " is running but is not the leader", "promote a running node to master: promote?node=NODE");
         }
         return List.of(master);
     }
@@ -122,24 +122,21 @@ public final class Challenge {
 
     private static String next(ClusterPlan plan, List<String> started, boolean leads) {
         if (plan.mode().electsLeaders()) {
-            if (!leads) return "leaderStatus: an election may take a second; if nobody leads, startSlave";
+            if (!leads) return "leaderStatus: an election may take a second; if there is still no leader, startSlave";
             return started.size() > 1
-                    ? "startSlave, then sendMessage. " + String.join(" and ", started)
-                            + " were started together: one of " + plan.nodes().size()
-                            + " nodes alone could not be elected, a majority can"
+                    ? "startSlave, then sendMessage. " + String.join(" and ", started) + " were started together: an election needs a majority of the " + plan.nodes().size() + " nodes"
                     : "startSlave, then sendMessage";
         }
-        if (!leads) return "startSlave: a restarted master leads once every slave has confirmed its term";
+        if (!leads) return "startSlave: a restarted master becomes the leader once every slave has confirmed its" + " term";
         return plan.mode() == ClusterMode.SINGLE ? "sendMessage" : "startSlave, then sendMessage";
     }
 
     private static void requireMode(ClusterPlan plan, Optional<ClusterMode> wanted) {
         if (wanted.isEmpty() || wanted.get() == plan.mode()) return;
         throw LabProblem.conflict(
-                "this cluster is of mode " + plan.mode().word() + ", not "
+                "this cluster runs in mode " + plan.mode().word() + ", not "
                         + wanted.get().word(),
-                "leave mode away, or end the lab and start another cluster with ./trijet up --mode "
-                        + wanted.get().word() + " --fresh (which discards this one's data)");
+                "omit mode, or stop the lab and start a new cluster with ./trijet up --mode " + wanted.get().word() + " --fresh (which discards this cluster's data)");
     }
 
     /// Starts slaves that are not running, as many as asked.
@@ -169,8 +166,8 @@ public final class Challenge {
                         .toList());
     }
 
-    /// Sends through the official client; every acknowledgement is in the ledger before this returns.
-    /// `begun` hears who sends.
+    /// Sends through the official client; every acknowledgement is in the ledger before this returns. `begun`
+    /// receives the sender.
     public Sender.Outcome sendMessage(int count, int size, Consumer<Sender> begun)
             throws ClusterException, IOException, InterruptedException {
         observer.requireRunning();
@@ -178,13 +175,13 @@ public final class Challenge {
         return evidence.send(observer.requireRunning(), count, size, begun);
     }
 
-    /// Makes a node ready to be stopped: it hands over what it leads, and takes nothing new.
+    /// Prepares a node for shutdown: it transfers its leaderships and accepts no new work.
     public void drain(NodePlan node) throws InterruptedException {
         if (!supervisor.state(node).isRunning()) {
             throw LabProblem.conflict("node " + node.name() + " is not running", "start it first");
         }
         answer(node, () -> http.post(node, "/v1/drain", Map.of(), DRAINS_WITHIN));
-        var text = " is drained: it leads nothing, does not vote and counts for no majority until it is restarted.";
+        var text = " is drained: it is not a leader, does not vote and does not count toward a quorum until" + " it is restarted.";
         eventLog.add(Draft.ofNode(System.currentTimeMillis(), Kind.DRAINED, node.name(), node.name() + text));
     }
 
@@ -192,7 +189,7 @@ public final class Challenge {
         T ask() throws IOException, NodeApiClient.Refused, InterruptedException;
     }
 
-    /// What a node refuses is refused here in its words.
+    /// Passes a node's rejection on with the node's own message.
     private static <T> T answer(NodePlan node, Question<T> question) throws InterruptedException {
         try {
             return question.ask();
@@ -200,7 +197,7 @@ public final class Challenge {
             throw new LabProblem(e.status(), e.detail(), e.hint(), e);
         } catch (IOException e) {
             throw new LabProblem(
-                    504, node.name() + " did not answer: " + e.getMessage(), "look at leaderStatus, then try again", e);
+                    504, node.name() + " did not respond: " + e.getMessage(), "check leaderStatus, then retry", e);
         }
     }
 
@@ -224,8 +221,8 @@ public final class Challenge {
                 .orElseThrow(() -> LabProblem.conflict(
                         "no master is running",
                         view.mode().electsLeaders()
-                                ? "look at leaderStatus: an election may be going on, or too few nodes run"
-                                : "start it again with startMaster, or promote a slave with promote?node=n1"));
+                                ? "check leaderStatus: an election may be in progress, or too few nodes are running"
+                                : "restart it with startMaster, or promote a slave with promote?node=n1"));
         long pid = supervisor.stop(master, how);
         return new MasterStopped(master.name(), how, pid, Status.howToSwitch(observer.look()));
     }
@@ -236,9 +233,8 @@ public final class Challenge {
         var target = supervisor.node(node);
         if (view.mode().electsLeaders()) {
             throw LabProblem.conflict(
-                    "in mode raft nobody is promoted: the nodes elect their master by themselves",
-                    "to choose it, hand the lead over: ./trijet leader transfer --broker-name " + group + " --to "
-                            + node + ", or transfer?node=" + node);
+                    "promote does not apply in mode raft: the nodes elect their master automatically",
+                    "to choose the master, transfer leadership: ./trijet leader transfer --broker-name " + group + " --to " + node + ", or transfer?node=" + node);
         }
         if (!supervisor.state(target).isRunning()) {
             throw LabProblem.conflict("node " + node + " is not running", "start it first with startSlave");
@@ -247,7 +243,7 @@ public final class Challenge {
         observer.promoted(node);
         var part = new Part(group, node, answer.term());
         failovers.handedOver(group, part.term());
-        happened(Kind.PROMOTED, part, node + " was made the leader of " + group + " by hand.");
+        happened(Kind.PROMOTED, part, node + " was manually promoted to leader of " + group + ".");
         observer.awaitSettled();
         return new LabPromotion(node, group, Optional.of(answer));
     }
@@ -258,12 +254,12 @@ public final class Challenge {
         var target = supervisor.node(to);
         if (!view.mode().electsLeaders()) {
             throw LabProblem.conflict(
-                    "mode " + view.mode().word() + " hands nothing over by itself", "use promote?node=" + to);
+                    "mode " + view.mode().word() + " does not support leadership transfer", "use promote?node=" + to);
         }
         var name = group.orElse(view.plan().firstGroup());
         var leader = view.leader(name)
                 .map(NodeView::plan)
-                .orElseThrow(() -> LabProblem.conflict("nobody leads " + name, "look at leaderStatus"));
+                .orElseThrow(() -> LabProblem.conflict("nobody leads " + name, "check leaderStatus"));
         if (leader.equals(target)) {
             return new Transferred(
                     name, to, to, view.account(name).map(GroupAccount::term).orElse(0L), 0);
@@ -291,7 +287,7 @@ public final class Challenge {
     private static String sentence(Verification verdict) {
         return String.format(
                 Locale.ROOT,
-                "Verified %,d acknowledged messages: %,d lost, %,d stored twice; the replicas are %s.",
+                "Verified %,d acknowledged messages: %,d lost, %,d duplicated; the replicas are %s.",
                 verdict.acknowledged(),
                 verdict.lost(),
                 verdict.duplicated(),

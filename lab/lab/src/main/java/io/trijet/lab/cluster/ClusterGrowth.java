@@ -30,11 +30,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Adds nodes to the cluster while it runs (`raft`): prepares and starts them, and asks the cluster to take them
-/// in.
+/// Adds nodes to a running cluster (`raft`): formats and starts them, then asks the cluster to admit them.
 ///
-/// They belong to the plan before the cluster is asked, so a lab that dies in between asks when it is opened again.
-/// If the cluster refuses them they are deleted.
+/// The nodes are added to the plan before the request is made, so a lab that crashes in between repeats the request
+/// when it is reopened. If the cluster rejects the nodes, they are deleted.
 public final class ClusterGrowth {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterGrowth.class);
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(30);
@@ -71,7 +70,7 @@ public final class ClusterGrowth {
     /// waiting stops nothing.
     public Grown add(int count, Work.Progress progress) throws ClusterException, InterruptedException {
         if (!isGrowing.compareAndSet(false, true))
-            throw LabProblem.conflict("nodes are being added", "wait until they vote: GET /v1/operations shows it");
+            throw LabProblem.conflict("nodes are already being added", "wait until they are voters; see GET /v1/operations");
         try {
             var coming = supervisor.whileHolding(() -> begin(count));
             var names = coming.stream().map(NodePlan::name).toList();
@@ -79,7 +78,7 @@ public final class ClusterGrowth {
             await(asking(coming));
             var voters = awaitVotes(names, progress);
             supervisor.starts(Patience.usual()).untilServing(coming);
-            for (var node : coming) memory.happened(Kind.JOINED, node, "votes for every broker name.");
+            for (var node : coming) memory.happened(Kind.JOINED, node, "is a voter for every broker name.");
             return new Grown(names, voters, (voters.size() - 1) / 2);
         } finally {
             isGrowing.set(false);
@@ -109,17 +108,17 @@ public final class ClusterGrowth {
                 .orElseThrow(() -> LabProblem.conflict("there is no cluster yet", "start one with ./trijet up"));
         if (!plan.mode().electsLeaders())
             throw LabProblem.conflict(
-                    "a cluster of mode " + plan.mode().word() + " keeps the nodes that it was formed with",
-                    "nodes are added in mode raft: ./trijet up --mode raft --fresh, which discards this cluster's data");
+                    "nodes cannot be added to a cluster in mode " + plan.mode().word(),
+                    "adding nodes requires mode raft: ./trijet up --mode raft --fresh, which discards this" + " cluster's data");
         int size = plan.nodes().size();
         if (size + count > ClusterPlan.MAXIMUM_NODES)
             throw LabProblem.conflict(
-                    "the cluster has " + size + " nodes, with " + count + " more it would pass "
+                    "the cluster has " + size + " nodes; " + count + " more would exceed the limit of "
                             + ClusterPlan.MAXIMUM_NODES,
                     size == ClusterPlan.MAXIMUM_NODES
-                            ? "there is no room for more"
-                            : "add " + (ClusterPlan.MAXIMUM_NODES - size) + " at most");
-        // One that is away would not hear where the new ones are.
+                            ? "no more nodes can be added"
+                            : "add at most " + (ClusterPlan.MAXIMUM_NODES - size));
+        // A node that is down would not learn the addresses of the new nodes.
         for (var state : supervisor.states())
             if (!state.isRunning())
                 throw LabProblem.conflict("node " + state.name() + " is " + state.process(), "start it first");
@@ -143,7 +142,7 @@ public final class ClusterGrowth {
 
     // ---- The cluster
 
-    /// On a thread of its own: whoever waits may give up.
+    /// Runs on its own thread, so that the caller can stop waiting.
     private FutureTask<Boolean> asking(List<NodePlan> coming) {
         var task = new FutureTask<>(() -> {
             try {
@@ -167,9 +166,8 @@ public final class ClusterGrowth {
         }
     }
 
-    /// Until a member answers, however long nobody leads. To ask again changes nothing. A refusal counts once it
-    /// was repeated: the first may only say that a leader did not answer in time, which took the nodes in all the
-    /// same.
+    /// Retries until a member responds, however long there is no leader. The request is idempotent. A rejection
+    /// counts only when it is repeated: the first may just be a timeout of a leader that admitted the nodes anyway.
     private void ask(List<NodePlan> coming) throws ClusterException, InterruptedException, NodeApiClient.Refused {
         int refusals = 0;
         while (true) {
@@ -201,7 +199,7 @@ public final class ClusterGrowth {
             processes.http().post(member, "/v1/voters", wish, ANSWERS_WITHIN);
             return true;
         } catch (IOException e) {
-            LOG.info("not answered whether nodes are added node={} reason={}", member.name(), e.getMessage());
+            LOG.info("no response to the request to add nodes node={} reason={}", member.name(), e.getMessage());
             return false;
         }
     }
@@ -237,7 +235,7 @@ public final class ClusterGrowth {
                         .filter(ClusterVoters.Group::hasWantedVoters)
                         .count();
                 percent.set((int) (settled * 100 / groups.size()));
-                var text = String.join(", ", coming) + " copy all messages, then vote for " + missing;
+                var text = String.join(", ", coming) + " replicate all messages, then become voters for " + missing;
                 if (!text.equals(told)) progress.tell(text);
                 told = text;
                 break;

@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The supervised nodes as they describe themselves: who leads, who follows, and waiting until that is settled. Every
-/// look is also told to `Failovers`. Any thread.
+/// Queries the supervised nodes for their roles, and waits until leadership is settled. Every observation is also
+/// passed to `Failovers`. Thread-safe.
 public final class ClusterObserver {
     private static final String START_ONE =
-            "start one with startMaster, or all with ./trijet up; if that has just begun, ask again in a few seconds";
+            "start one with startMaster, or all with ./trijet up; if they are just starting, retry" + " in a few seconds";
 
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(15);
     private static final Duration STANDSTILL = Duration.ofSeconds(30);
@@ -118,9 +118,8 @@ public final class ClusterObserver {
             supervisor.starts(patience).until(plan.nodes(), () -> !look().isStarting(lastLeader));
         return firstLeaderWithin(LEADS_WITHIN)
                 .orElseThrow(() -> new ClusterException(
-                        "no node leads after " + LEADS_WITHIN.toSeconds() + " s",
-                        "look at ./trijet status; start the other nodes (startSlave), or, where nobody is elected, promote one that"
-                                + " runs (promote?node=NODE)"));
+                        "no leader after " + LEADS_WITHIN.toSeconds() + " s",
+                        "check ./trijet status; start the other nodes (startSlave) or, in a mode without" + " elections, promote a running node (promote?node=NODE)"));
     }
 
     /// After a start, before which nobody led. Settles once there is a leader: who led meanwhile is no switch.
@@ -143,8 +142,8 @@ public final class ClusterObserver {
         Polling.until(SETTLES_WITHIN, POLL, () -> look().isSettled());
     }
 
-    /// A cluster that was started a moment ago refuses everything until somebody leads. Nothing more comes of one that
-    /// stands still.
+    /// A cluster that has just started rejects all requests until it has a leader. A cluster that is stopped on
+    /// purpose is not waited for.
     void awaitStart() throws InterruptedException {
         var patience = new Patience(Optional.of(STANDSTILL), _ -> {});
         supervisor.starts(patience).until(supervisor.running(), () -> !look().isStarting(lastLeader));

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Makes the learner's cluster stand still for a while, and its traffic with it: nobody else can start it meanwhile.
+/// Temporarily stops the learner's cluster and its traffic. No other caller can start the cluster in the meantime.
 public record ClusterPause(Supervisor supervisor, Traffic traffic) implements ToolRunner.Nodes {
-    private static final String WHY = "a comparison or a bug runs on clusters of its own";
+    private static final String WHY = "a comparison or a bug demonstration is running its own clusters";
 
     @Override
     public List<String> stopAll() throws ClusterException, InterruptedException {

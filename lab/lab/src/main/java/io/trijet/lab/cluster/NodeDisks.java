@@ -13,15 +13,15 @@ import io.trijet.lab.http.LabProblem;
 import java.io.IOException;
 import java.util.List;
 
-/// Changes what lies on the disks of supervised nodes. A node is stopped meanwhile, and nobody can start it.
+/// Modifies the data directories of supervised nodes. The node is stopped during the change and cannot be started.
 public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeCommand command) {
     /// Kills a node, deletes what it has, and starts it with an empty disk that nobody knows.
     public void wipe(NodePlan node) throws ClusterException, InterruptedException {
         supervisor.requireMoving();
         if (supervisor.plan().orElseThrow().nodes().size() == 1) {
             throw LabProblem.conflict(
-                    node.name() + " has the only copy there is",
-                    "wipe a node of a cluster that has others: ./trijet up --mode raft");
+                    node.name() + " holds the only replica",
+                    "wipe a node of a cluster with several nodes: ./trijet up --mode raft");
         }
         if (supervisor.state(node).pid().isPresent()) supervisor.stop(node, Supervisor.How.KILL);
         supervisor.whileHolding(() -> {
@@ -40,7 +40,7 @@ public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeC
             supervisor.requireOpen();
             var state = supervisor.state(node);
             if (state.pid().isPresent() && !state.isRunning())
-                throw LabProblem.conflict("node " + node.name() + " is " + state.process(), "let it go on first");
+                throw LabProblem.conflict("node " + node.name() + " is " + state.process(), "resume it first");
             if (state.isRunning()) supervisor.stop(node, Supervisor.How.GRACEFUL);
             try {
                 FreePorts.awaitFree(node, Supervisor.LEAVES);
@@ -57,11 +57,11 @@ public record NodeDisks(Supervisor supervisor, ClusterDirectory directory, NodeC
     static void requireInPlace(NodePlan node) throws ClusterException {
         if (!isInPlace(node))
             throw new ClusterException(
-                    "the data of node " + node.name() + " is on its way to or from a small disk",
-                    "heal the fault if there is one, or start the lab again: then it is brought back");
+                    "the data of node " + node.name() + " is being moved to or from a small disk",
+                    "heal the fault if it is active, or restart the lab, which restores the data");
     }
 
-    /// False also if that cannot be told.
+    /// Also false if this cannot be determined.
     private static boolean isInPlace(NodePlan node) {
         try {
             return SmallVolume.of(node).isInPlace();

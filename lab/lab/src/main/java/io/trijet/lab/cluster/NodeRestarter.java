@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Restarts of nodes that end although nobody asked them to: each end is told, and the node is started again, later
-/// each time if they die young. One thread for each process waits for its end.
+/// Restarts nodes that exit unexpectedly. Each exit is reported, and the restart is delayed by a backoff that grows if
+/// the node keeps crashing soon after its start. One thread per process waits for its exit.
 final class NodeRestarter {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRestarter.class);
 
@@ -27,7 +27,7 @@ final class NodeRestarter {
         void startAgain(NodeProcess ended) throws ClusterException, InterruptedException;
     }
 
-    /// Without `restarts` a death is only told.
+    /// Without `restarts`, a crash is only reported.
     NodeRestarter(LabHistory memory, boolean restarts, Successor successor) {
         this.memory = memory;
         this.restarts = restarts;
@@ -62,7 +62,7 @@ final class NodeRestarter {
             Thread.currentThread().interrupt();
         } catch (ClusterException e) {
             LOG.error(
-                    "node not started again node={} reason=\"{}\"",
+                    "node restart failed node={} reason=\"{}\"",
                     process.plan().name(),
                     e.getMessage());
         }
@@ -73,7 +73,7 @@ final class NodeRestarter {
         int code = process.exitCode();
         tell(node, code, process.wasPutDown());
         LOG.error(
-                "node ended by itself node={} code={} hung={} log={}",
+                "node exited unexpectedly node={} code={} hung={} log={}",
                 node.name(),
                 code,
                 process.wasPutDown(),
@@ -86,8 +86,8 @@ final class NodeRestarter {
     }
 
     private void tell(NodePlan node, int code, boolean wasHung) {
-        var how = wasHung ? "did not answer, and the watchdog killed it" : "died";
+        var how = wasHung ? "stopped responding and was killed by the watchdog" : "died";
         memory.failovers().fault(node.name(), how, System.currentTimeMillis());
-        memory.happened(Kind.CRASHED, node, wasHung ? how + "." : "ended by itself, with code " + code + ".");
+        memory.happened(Kind.CRASHED, node, wasHung ? how + "." : "exited unexpectedly with code " + code + ".");
     }
 }

@@ -27,11 +27,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The nodes of one cluster as child processes: which exist, which run, and what the lab did to them.
+/// Runs the nodes of one cluster as child processes, and tracks which exist, which are running, and what the lab did to
+/// them.
 ///
-/// Requests come on many threads; whoever changes a process holds the lock, whoever only looks does not. A node
-/// that was stopped, killed or paused here stays so until it is started here; one that dies by itself is started
-/// again.
+/// Called on many threads: changing a process requires the lock, reading its state does not. A node that was stopped,
+/// killed or paused here stays so until it is started here; a node that crashes is restarted.
 public final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
     static final Duration LEAVES = Duration.ofSeconds(10);
@@ -74,7 +74,7 @@ public final class Supervisor {
         return standStill;
     }
 
-    /// Until this is told again nobody starts a node.
+    /// While a reason is set, no node can be started.
     public void standStill(Optional<String> because) {
         standStill = because;
         memory.failovers().standStill(because.isPresent());
@@ -84,7 +84,7 @@ public final class Supervisor {
         standStill.ifPresent(why -> {
             throw LabProblem.conflict(
                     "the nodes are stopped because " + why,
-                    "wait until it is over, or cancel it: GET /v1/operations names it, DELETE /v1/operations/{id} cancels");
+                    "wait for the operation to finish, or cancel it: GET /v1/operations lists it, DELETE" + " /v1/operations/{id} cancels it");
         });
     }
 
@@ -111,7 +111,7 @@ public final class Supervisor {
             var wanted = ClusterPlan.of(shape, directory.path(), ports);
             for (var node : wanted.nodes()) NodeDisks.requireInPlace(node);
             for (var node : directory.prepare(wanted, processes.command()))
-                LOG.warn("node had no data, formatted anew, first learns node={}", node.name());
+                LOG.warn("node had no data and was reformatted; it starts as a learner node={}", node.name());
             plan = Optional.of(wanted);
             return wanted;
         });
@@ -149,7 +149,7 @@ public final class Supervisor {
     }
 
     void requireOpen() throws ClusterException {
-        if (isClosed) throw new ClusterException("the lab is closing", "start it again");
+        if (isClosed) throw new ClusterException("the lab is shutting down", "start it again");
     }
 
     /// To wait without the lock: a node that is killed meanwhile, as by the watchdog of a busy machine, is started
@@ -171,7 +171,7 @@ public final class Supervisor {
         if (state == NodeProcess.State.PAUSED) {
             known.get().resume();
             LOG.info("node resumed node={} pid={}", node.name(), known.get().pid());
-            memory.happened(Kind.RESUMED, node, "goes on after its pause.");
+            memory.happened(Kind.RESUMED, node, "was resumed.");
             return true;
         }
         restarter.forget(node);
@@ -215,11 +215,11 @@ public final class Supervisor {
                 }
                 case PAUSE -> {
                     memory.happened(
-                            Kind.PAUSED, node, "was paused (SIGSTOP): its connections stay open, and nothing answers.");
+                            Kind.PAUSED, node, "was paused (SIGSTOP): its connections stay open, but it does not respond.");
                     process.pause();
                 }
                 case GRACEFUL -> {
-                    memory.happened(Kind.STOPPED, node, "was asked to leave (SIGTERM).");
+                    memory.happened(Kind.STOPPED, node, "was asked to shut down (SIGTERM).");
                     if (!process.stop(LEAVES)) LOG.warn("node had to be killed node={}", node.name());
                 }
             }
@@ -282,7 +282,7 @@ public final class Supervisor {
             process.askToStop();
         } catch (ClusterException e) {
             LOG.warn(
-                    "node could not be asked to stop node={} reason={}",
+                    "shutdown request failed node={} reason={}",
                     process.plan().name(),
                     e.getMessage());
         }
@@ -297,7 +297,7 @@ public final class Supervisor {
 
     <T> T whileHolding(Call<T, ClusterException> change) throws ClusterException, InterruptedException {
         if (!lock.tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-            throw new ClusterException("another change to the cluster takes long", "try again in a moment");
+            throw new ClusterException("another change to the cluster is still in progress", "try again in a moment");
         }
         try {
             return change.run();

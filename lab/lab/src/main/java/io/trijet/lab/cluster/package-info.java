@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The learner's cluster. Start with `Supervisor` (its node processes: which runs, and why not) and `Challenge`
-/// (the steps of level 14, in plain calls) with its `Answers`. `NodeRestarter` starts nodes again that died,
-/// `NodeDisks` changes what lies on their disks, `ClusterGrowth` adds more of them, `ClusterObserver` asks them how
-/// they stand. Knows no endpoint.
+/// The learner's cluster. Start with `Supervisor` (the node processes and their states) and `Challenge` (the steps of
+/// level 14 as plain method calls) with its `Answers`. `NodeRestarter` restarts crashed nodes, `NodeDisks` modifies
+/// their data directories, `ClusterGrowth` adds nodes, and `ClusterObserver` queries their status. Independent of the
+/// endpoints.
 @NullMarked
 package io.trijet.lab.cluster;
 

@@ -12,20 +12,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A fault that somebody asks for. Numbers that are not given are 0. Pure.
+/// A request to inject a fault. Omitted numbers are 0. Pure.
 public record FaultWish(LabFaultKind kind, String node, Optional<String> peer, int millis, int percent) {
     static final int LONGEST_MILLIS = 5_000;
     private static final String PARAMETERS = "parameters";
     private static final List<String> NUMBERS = List.of("millis", "percent");
     private static final List<String> FIELDS = List.of("kind", "node", "peer", PARAMETERS);
 
-    /// Reads `kind`, `node`, `peer`, and numbers in `parameters`. What a kind does not take is refused: to isolate a
-    /// node from one peer would otherwise isolate it from all.
+    /// Reads `kind`, `node`, `peer`, and the numbers in `parameters`. Fields that do not apply to the kind are
+    /// rejected: otherwise a request to isolate a node from one peer would isolate it from all.
     public static FaultWish of(Parameters body) {
         for (var number : NUMBERS)
             if (body.has(number))
                 throw LabProblem.badParameter(
-                        "field '" + number + "' stands beside '" + PARAMETERS + "', not in it",
+                        "field '" + number + "' must be inside '" + PARAMETERS + "'",
                         "send \"" + PARAMETERS + "\":{\"" + number + "\":"
                                 + body.given().path(number) + "}");
         body.requireOnly(FIELDS);
@@ -58,7 +58,7 @@ public record FaultWish(LabFaultKind kind, String node, Optional<String> peer, i
 
     private static int inRange(String name, int value, int largest) {
         if (value >= 1 && value <= largest) return value;
-        throw LabProblem.badParameter(name + " is " + value, name + " is a number from 1 to " + largest);
+        throw LabProblem.badParameter(name + " is " + value, name + " must be a number from 1 to " + largest);
     }
 
     /// What it does to the bytes from one member to another: all but isolation only concern what the node says, to a
@@ -82,10 +82,10 @@ public record FaultWish(LabFaultKind kind, String node, Optional<String> peer, i
             case PAUSE -> node + " is paused";
             case KILL -> node + " is killed";
             case WIPE -> node + " has lost its disk";
-            case CUT -> node + " is not heard by " + whom;
-            case ISOLATE -> node + " is cut off from the other members";
-            case DELAY -> node + " is heard " + millis + " ms late by " + whom;
-            case LOSS -> node + " loses its connection to " + whom + " at " + percent + " % of what it says";
+            case CUT -> node + " cannot send to " + whom;
+            case ISOLATE -> node + " is isolated from the other members";
+            case DELAY -> node + " sends with a delay of " + millis + " ms to " + whom;
+            case LOSS -> node + " loses its connection to " + whom + " on " + percent + " % of the chunks it sends";
             case SLOW_DISK -> node + " has a slow disk: each fsync takes " + millis + " ms longer";
             case FULL_DISK -> node + " has a full disk";
         };

@@ -18,8 +18,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The faults that are active now. Any thread; one change at a time, which may take as long as a node takes to start.
-/// Whoever only looks waits for nobody.
+/// The currently active faults. Thread-safe. Changes are serialized, and one may take as long as a node takes to start;
+/// reads never block.
 public final class Faults implements AutoCloseable {
     public static final int MAXIMUM_ACTIVE = 32;
 
@@ -77,17 +77,17 @@ public final class Faults implements AutoCloseable {
         if (kind.place() != LabFaultKind.Place.NETWORK) return nodes.whyNot(kind);
         return relays.isPresent()
                 ? Optional.empty()
-                : Optional.of("the members talk to each other directly: this lab was started with --no-faults");
+                : Optional.of("the nodes are connected directly because this lab was started with --no-faults");
     }
 
-    /// A node that runs again, however that came, is paused or killed no longer; one that ended has no slow
-    /// disk. Whoever finds that out tells it.
+    /// A node that is running again, for whatever reason, is no longer paused or killed; a node that exited no
+    /// longer has a slow disk. The caller that detects this reports it.
     public List<Fault> active() {
         for (var one : known) if (!one.effect().lasts().getAsBoolean()) forget(one);
         return known.stream().map(Active::fault).toList();
     }
 
-    /// It is no more, which is told once, whoever is first.
+    /// Removes a fault that has ended. Only the first caller reports it.
     private void forget(Active gone) {
         if (known.remove(gone)) memory.healed(gone.fault());
     }
@@ -96,10 +96,10 @@ public final class Faults implements AutoCloseable {
         var kind = wish.kind();
         var why = whyNot(kind);
         if (why.isPresent())
-            throw LabProblem.conflict(kind + " cannot be done: " + why.get(), "GET /v1/faults lists what can");
+            throw LabProblem.conflict(kind + " is not available: " + why.get(), "GET /v1/faults lists the available kinds");
         if (active().size() >= MAXIMUM_ACTIVE) {
             throw LabProblem.conflict(
-                    MAXIMUM_ACTIVE + " faults are active, and no more at a time", "heal some: DELETE /v1/faults");
+                    MAXIMUM_ACTIVE + " faults are active, which is the limit", "heal some: DELETE /v1/faults");
         }
         var fault = fault(wish);
         requireDisk(wish);
@@ -121,17 +121,17 @@ public final class Faults implements AutoCloseable {
             if (one.wish().kind() == once && one.wish().node().equals(wish.node()))
                 throw LabProblem.conflict(
                         one.fault().text(),
-                        "heal that first: DELETE /v1/faults/" + one.fault().id());
+                        "heal that fault first: DELETE /v1/faults/" + one.fault().id());
     }
 
     private Fault fault(FaultWish wish) {
         nodes.requireNode(wish.node());
         wish.peer().ifPresent(nodes::requireNode);
         if (wish.peer().filter(wish.node()::equals).isPresent()) {
-            throw LabProblem.badParameter("node and peer are both " + wish.node(), "name two nodes");
+            throw LabProblem.badParameter("node and peer are both " + wish.node(), "specify two different nodes");
         }
         if (wish.kind() == LabFaultKind.CUT && wish.peer().isEmpty()) {
-            throw LabProblem.badParameter("field 'peer' is missing", "name the node that does not hear " + wish.node());
+            throw LabProblem.badParameter("field 'peer' is missing", "specify the node that should stop receiving from " + wish.node());
         }
         var numbers = wish.numbers();
         return new Fault(
@@ -162,7 +162,7 @@ public final class Faults implements AutoCloseable {
             heal(one);
             return 1;
         }
-        throw new LabProblem(404, "there is no active fault " + id, "GET /v1/faults lists them");
+        throw new LabProblem(404, "no active fault with id " + id, "GET /v1/faults lists them");
     }
 
     public synchronized int healAll() throws ClusterException, InterruptedException {

@@ -8,43 +8,43 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Kinds of faults that the lab can inject, in words for people, and what has to be said of it besides the node.
-/// `chaos` has more (`FaultKind`); both do the same ones with `harness.relay` and `harness.machine`.
+/// The kinds of faults that the lab can inject, with their descriptions and the parameters they take besides the node.
+/// `chaos` has more (`FaultKind`); both implement the common ones with `harness.relay` and `harness.machine`.
 enum LabFaultKind {
-    PAUSE(Place.PROCESS, "Pause: SIGSTOP, until it is healed", "the node that hangs"),
-    KILL(Place.PROCESS, "Kill: SIGKILL, until it is healed", "the node that dies"),
-    WIPE(Place.DISK, "Wipe: killed, its disk emptied, and started again", "the node that loses its data"),
+    PAUSE(Place.PROCESS, "Pause: SIGSTOP, until healed", "the node to pause"),
+    KILL(Place.PROCESS, "Kill: SIGKILL, until healed", "the node to kill"),
+    WIPE(Place.DISK, "Wipe: kill the node, erase its disk, and restart it", "the node that loses its data"),
     CUT(
             Place.NETWORK,
-            "Cut one direction: what a node says to a peer is held back, and comes late when healed",
+            "One-way partition: traffic from a node to a peer is held back, and delivered late when" + " healed",
             "the sending node",
             Parameter.PEER,
             Parameter.NONE),
     ISOLATE(
             Place.NETWORK,
-            "Isolate: a node neither reaches the other members nor hears them; clients still reach it",
-            "the node that is cut off"),
+            "Isolate: a node can neither send to nor receive from the other members; clients still" + " reach it",
+            "the node to isolate"),
     DELAY(
             Place.NETWORK,
-            "Delay: what a node says is held for a while, piece by piece of at most 64 KiB",
+            "Delay: traffic from a node is delayed, in chunks of at most 64 KiB",
             "the sending node",
             Parameter.ANY_PEER,
             Parameter.MILLIS),
     LOSS(
             Place.NETWORK,
-            "Loss: TCP loses nothing, so at this share of pieces (of at most 64 KiB) the connection breaks",
+            "Loss: TCP does not drop data, so the connection breaks on this percentage of chunks (at" + " most 64 KiB each)",
             "the sending node",
             Parameter.ANY_PEER,
             Parameter.PERCENT),
     SLOW_DISK(
             Place.DISK,
-            "Slow disk: each fsync of a node takes longer, by strace, which slows the whole node a little",
+            "Slow disk: strace delays each fsync of a node, and also slows the whole node slightly",
             "the node with the slow disk",
             Parameter.NONE,
             Parameter.MILLIS),
     FULL_DISK(
             Place.DISK,
-            "Full disk: the node restarts on a small file system, which is filled; and restarts again when it is healed",
+            "Full disk: the node restarts on a small file system, which is then filled; it restarts" + " again when healed",
             "the node with the full disk");
 
     private final Place place;
@@ -53,8 +53,8 @@ enum LabFaultKind {
     private final Parameter peer;
     private final Parameter number;
 
-    /// Place of a fault, in the order in which faults are healed: who is started finds its peers,
-    /// and a disk is mended by a restart.
+    /// Where a fault applies, in the order in which faults are healed: a restarted node must be able to reach its
+    /// peers, and healing a disk needs a restart.
     enum Place {
         NETWORK,
         PROCESS,
@@ -107,7 +107,7 @@ enum LabFaultKind {
     static LabFaultKind parse(String word) {
         var words = Arrays.stream(values()).map(LabFaultKind::toString).toList();
         if (words.contains(word)) return values()[words.indexOf(word)];
-        throw LabProblem.badParameter("kind '" + word + "' is unknown", "kind is one of " + String.join(", ", words));
+        throw LabProblem.badParameter("kind '" + word + "' is unknown", "kind must be one of " + String.join(", ", words));
     }
 
     /// As it stands in the JSON.

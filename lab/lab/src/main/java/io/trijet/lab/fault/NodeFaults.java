@@ -18,12 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Faults of supervised nodes and their disks.
+/// Injects faults into supervised nodes and their disks.
 ///
-/// A full disk is a small file system of the node's own, in a file below `conf`: the data is on it, whole and on the
-/// real disk, until it is brought back: when the fault is healed, when the lab closes, or when the next lab opens.
+/// A full disk is a small per-node file system in a file under `conf`. It holds all of the node's data, backed by the
+/// real disk, until the data is restored: when the fault is healed, when the lab closes, or when the next lab opens.
 ///
-/// `log` is for what strace says itself.
+/// `log` receives strace's own output.
 public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) implements Faults.Nodes {
     private static final Path NOWHERE = Path.of("/dev/null");
     private static final Duration HOLD_WITHIN = Duration.ofSeconds(10);
@@ -35,9 +35,9 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
             for (var node : SmallVolume.leftIn(beside)) new SmallVolume(directory.resolve(node), beside).restore();
         } catch (IOException e) {
             throw new ClusterException(
-                    "a node's data could not be brought back from the small disk that it was moved to: "
+                    "a node's data could not be restored from the small disk that it was moved to: "
                             + e.getMessage(),
-                    "nothing is lost: " + beside + " has it; start the lab again, as root",
+                    "no data is lost: it is in " + beside + "; restart the lab as root",
                     e);
         }
     }
@@ -72,7 +72,7 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
             }
             case SLOW_DISK -> slow(node, wish.millis());
             case FULL_DISK -> fill(node);
-            case CUT, ISOLATE, DELAY, LOSS -> throw new IllegalArgumentException(wish + " is done to no node");
+            case CUT, ISOLATE, DELAY, LOSS -> throw new IllegalArgumentException(wish + " is not a node fault");
         };
     }
 
@@ -93,7 +93,7 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
         } catch (IOException e) {
             throw new ClusterException("strace could not be started: " + e.getMessage(), "look at " + log, e);
         }
-        throw new ClusterException("strace did not get hold of node " + node.name(), "look at " + log);
+        throw new ClusterException("strace did not attach to node " + node.name(), "look at " + log);
     }
 
     /// Not a byte is left. The node is stopped while its data moves.
@@ -128,7 +128,7 @@ public record NodeFaults(Supervisor supervisor, NodeDisks disks, Path log) imple
             } catch (IOException e) {
                 throw new ClusterException(
                         "the disk of node " + node.name() + " could not be changed: " + e.getMessage(),
-                        "its data is whole; heal the fault if there is one, or try again",
+                        "its data is intact; heal the fault if it is active, or retry",
                         e);
             }
         };

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The faults that the lab injects into real processes, and heals again.
+/// Faults that the lab injects into real processes and heals.
 ///
-/// Start with `Faults`, the list of those that are active. `LabFaultKind` says what can be broken, `FaultWish`
-/// what somebody wants to break and what that does to the bytes between members, and `NodeFaults` breaks nodes
-/// and their disks. Members of a cluster on this machine dial each other through the lab's relays (`harness.relay`).
-/// What needs root or a program that the machine does not have says so, and is not offered.
+/// Start with `Faults`, the list of active faults. `LabFaultKind` lists the kinds, `FaultWish` is a request for a fault
+/// and defines its effect on the traffic between members, and `NodeFaults` applies process and disk faults. Members of
+/// a cluster on this machine connect to each other through the lab's relays (`harness.relay`). A fault that needs root
+/// or a program that is not installed is reported as unavailable, with the reason.
 @NullMarked
 package io.trijet.lab.fault;
 

@@ -10,19 +10,20 @@ import io.trijet.protocol.access.Credentials;
 import java.util.Optional;
 import java.util.Set;
 
-/// Decides who may call the lab.
+/// Authenticates and authorizes requests to the lab.
 ///
-/// GET requests change things here, so a page of another site could do harm with a mere image tag: none is obeyed. A
-/// link there may still open the dashboard, which changes nothing by itself.
+/// GET requests have side effects here, so a page on another site could do harm with just an image tag. Cross-site
+/// requests are therefore rejected. A link on another site may still open the dashboard, which changes nothing by
+/// itself.
 ///
-/// Programs and pages of this machine get in by themselves, unless there is a token or they come through a proxy. All
-/// others give the token, or are users of the lab's cluster, who need `Get` on it to look and `Update` to change
-/// something.
+/// Local programs and pages need no credentials, unless a token is configured or they come through a proxy. All other
+/// callers present the token or log in as users of the lab's cluster, who need `Get` on the cluster to read and
+/// `Update` to make changes.
 public final class LabAccess {
     private static final Refusal HIDDEN_PAGE = new Refusal(
             403,
             "Unknown origin",
-            "the browser does not tell which page sent it here: it may be one of another site",
+            "the browser did not identify the page that sent this request; it may be on another site",
             "use the dashboard or curl, or open the lab at localhost");
 
     private final AccessRule rule;
@@ -63,23 +64,24 @@ public final class LabAccess {
                 .map(why -> denied(why, call.isChange()));
     }
 
-    /// Who may not even look is asked for another login, who may only look is told.
+    /// A user without read permission is asked for another login (401); a user with only read permission is denied
+    /// (403).
     private static Refusal denied(String why, boolean isChange) {
         return new Refusal(
                 isChange ? 403 : 401,
                 "Denied",
                 why,
-                "./trijet user and ./trijet acl show and change what users may do");
+                "./trijet user and ./trijet acl show and change users' permissions");
     }
 
     private Refusal unknown() {
         if (!hasToken)
             return new Refusal(
-                    401, "Login needed", "this lab wants a user of its cluster", "curl -u USER, or log in here");
+                    401, "Login needed", "this lab requires a login as a user of its cluster", "curl -u USER, or log in here");
         return new Refusal(
                 401,
                 "Token needed",
-                "this lab wants a token",
-                "curl -u :TOKEN, or ./trijet COMMAND --token-file FILE, with what is in its own file");
+                "this lab requires a token",
+                "curl -u :TOKEN, or ./trijet COMMAND --token-file FILE, with the token from the lab's" + " token file");
     }
 }

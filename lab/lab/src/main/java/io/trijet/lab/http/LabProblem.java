@@ -10,7 +10,7 @@ import java.util.Collection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A request that cannot be done: an HTTP status, what is wrong, and what to do about it (RFC 9457).
+/// A failed request: an HTTP status, what is wrong, and what to do about it (RFC 9457).
 public final class LabProblem extends RuntimeException {
     private static final Logger LOG = LoggerFactory.getLogger(LabProblem.class);
     private static final long serialVersionUID = 1;
@@ -39,7 +39,7 @@ public final class LabProblem extends RuntimeException {
         return badParameter(
                 "unknown " + what + " '" + name + "'",
                 known.isEmpty()
-                        ? "there are none here"
+                        ? "none exist"
                         : "known here: "
                                 + String.join(", ", known.stream().sorted().toList()));
     }
@@ -47,7 +47,7 @@ public final class LabProblem extends RuntimeException {
     /// There is none of this name, only those that are `known`.
     public static LabProblem missing(String what, String name, Collection<String> known) {
         return new LabProblem(
-                404, "there is no " + what + " '" + name + "'", what + "s are " + String.join(", ", known));
+                404, "" + what + " '" + name + "' does not exist", what + "s are " + String.join(", ", known));
     }
 
     /// Right request, wrong moment.
@@ -55,7 +55,7 @@ public final class LabProblem extends RuntimeException {
         return new LabProblem(409, detail, hint);
     }
 
-    /// What a failure means to whoever called.
+    /// Converts an exception to the error that the caller receives.
     public static LabProblem of(Exception failure) {
         return switch (failure) {
             case LabProblem problem -> problem;
@@ -64,9 +64,9 @@ public final class LabProblem extends RuntimeException {
             case IllegalArgumentException e -> badParameter(String.valueOf(e.getMessage()), "correct the parameter");
             case IOException e -> {
                 LOG.warn("call failed reason={}", e.getMessage());
-                yield new LabProblem(503, String.valueOf(e.getMessage()), "look at leaderStatus, then try again", e);
+                yield new LabProblem(503, String.valueOf(e.getMessage()), "check leaderStatus, then retry", e);
             }
-            case InterruptedException e -> new LabProblem(503, "the lab is closing", "start it again", e);
+            case InterruptedException e -> new LabProblem(503, "the lab is shutting down", "start it again", e);
             case Exception e -> {
                 LOG.error("call failed", e);
                 yield new LabProblem(500, "internal error: " + e, "the lab's log has the stack trace", e);
@@ -74,7 +74,7 @@ public final class LabProblem extends RuntimeException {
         };
     }
 
-    /// As it is written; `type` tells it from other lines, and is left out if it is empty.
+    /// The serialized form. `type` distinguishes it from other lines, and is omitted if empty.
     ProblemDetails page(String type) {
         return new ProblemDetails(type, Status.create(status).reasonPhrase(), status, detail(), hint, "");
     }

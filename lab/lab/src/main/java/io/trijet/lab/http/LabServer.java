@@ -16,7 +16,7 @@ import io.trijet.http.RequestSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The lab's HTTP: who may call, how answers and problems are written. What calls do is elsewhere.
+/// The lab's HTTP server: checks access, and writes responses and errors. The handlers are elsewhere.
 public final class LabServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LabServer.class);
     private static final int REQUEST_BYTES = 1 << 20;
@@ -63,14 +63,14 @@ public final class LabServer implements AutoCloseable {
         var connections = HttpConnections.of(
                 builder,
                 HttpConnections.Limits.standard(MOST_CONNECTIONS),
-                () -> LOG.debug("a caller that let the lab wait was disconnected"));
+                () -> LOG.debug("disconnected a stalled client"));
         var server = builder.build().start();
         // A listener that could not bind is only logged by the library, which then stops again.
         if (server.isRunning()) return new LabServer(server, connections);
         connections.close();
         throw new ClusterException(
                 "the lab cannot listen on " + entrance.host() + ":" + port,
-                "--listen takes an address of this machine; the port must be free there");
+                "--listen must be an address of this machine, and the port must be free");
     }
 
     /// Nothing is there, or it is asked for by another method.
@@ -79,7 +79,7 @@ public final class LabServer implements AutoCloseable {
         var path = request.path().path();
         var allowed = routes.methods(request.path());
         if (allowed.isEmpty()) {
-            var hint = "curl " + url + "/ lists what there is";
+            var hint = "curl " + url + "/ lists the endpoints";
             problem(response, new LabProblem(404, "nothing at " + method + " " + path, hint));
             return;
         }
@@ -88,7 +88,7 @@ public final class LabServer implements AutoCloseable {
                 response,
                 new LabProblem(
                         405,
-                        path + " does not take " + method + ", but " + String.join(" and ", allowed),
+                        path + " does not accept " + method + ", only " + String.join(" and ", allowed),
                         "curl -X " + allowed.getFirst() + " " + url + path));
     }
 
@@ -104,7 +104,7 @@ public final class LabServer implements AutoCloseable {
             if (answer instanceof Reply reply) reply.write(response);
             else Reply.send(response, 200, "application/json", AnswerJson.text(answer) + "\n");
         } catch (ServerConnectionException e) {
-            LOG.debug("a caller left before its answer reason={}", e.getMessage());
+            LOG.debug("client disconnected before the response reason={}", e.getMessage());
         } catch (Exception e) { // Whatever it is, somebody waits for an answer.
             if (e instanceof InterruptedException) Thread.currentThread().interrupt();
             problem(response, LabProblem.of(e));

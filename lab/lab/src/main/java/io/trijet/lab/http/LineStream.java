@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An answer that takes its time: lines of JSON, each sent as soon as it is there. One thread.
+/// A streaming response: JSON lines, each sent as soon as it is available. Single-threaded.
 public final class LineStream {
     private static final Logger LOG = LoggerFactory.getLogger(LineStream.class);
 
@@ -70,8 +70,8 @@ public final class LineStream {
             stream.flush();
         } catch (IOException | UncheckedIOException | ServerConnectionException e) {
             isUnread = true;
-            LOG.info("a caller left before the end reason={}", e.getMessage());
-            throw new IOException("nobody reads any more", e);
+            LOG.info("client disconnected before the end of the response reason={}", e.getMessage());
+            throw new IOException("the client disconnected", e);
         }
     }
 
@@ -79,7 +79,7 @@ public final class LineStream {
         try {
             if (out != null) out.close();
         } catch (IOException | UncheckedIOException | ServerConnectionException e) {
-            LOG.debug("answer not closed reason={}", e.getMessage());
+            LOG.debug("failed to close the response reason={}", e.getMessage());
         }
     }
 }

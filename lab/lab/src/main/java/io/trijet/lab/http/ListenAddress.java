@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// Address of the lab's HTTP server, and the token that callers need.
-/// Beyond loopback it goes without one only where users log in: whoever reaches the lab can kill nodes.
+/// Address of the lab's HTTP server, and the token that callers need. A non-loopback address requires a token or user
+/// logins, because any client that reaches the lab can kill nodes.
 public record ListenAddress(String host, Optional<String> token) {
     static final int SHORTEST_TOKEN = 16;
     private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "::", "[::]");
@@ -35,8 +35,8 @@ public record ListenAddress(String host, Optional<String> token) {
     public static ListenAddress of(String host, Optional<Path> tokenFile, boolean hasUsers) throws ClusterException {
         if (tokenFile.isEmpty() && !hasUsers && !isLoopback(host)) {
             throw new ClusterException(
-                    "listening on " + host + " lets every machine that reaches it kill nodes, so it needs a login",
-                    "add --users, or write a token into a file and give --token-file FILE, or leave --listen away");
+                    "listening on " + host + " requires authentication, because any machine that reaches the lab could kill nodes",
+                    "add --users, or write a token to a file and pass --token-file FILE, or omit --listen");
         }
         return new ListenAddress(host, tokenFile.isEmpty() ? Optional.empty() : Optional.of(read(tokenFile.get())));
     }
@@ -53,7 +53,7 @@ public record ListenAddress(String host, Optional<String> token) {
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException e) {
-            throw new ClusterException("--listen " + host + " is no address", "for example --listen 0.0.0.0", e);
+            throw new ClusterException("--listen " + host + " is not a valid address", "for example --listen 0.0.0.0", e);
         }
     }
 
@@ -65,12 +65,12 @@ public record ListenAddress(String host, Optional<String> token) {
                         file + " " + SecretPlaceholders.NOT_A_SECRET, "for example: openssl rand -hex 16 > " + file);
             if (token.length() >= SHORTEST_TOKEN) return token;
             throw new ClusterException(
-                    "the token in " + file + " has " + token.length() + " characters, fewer than " + SHORTEST_TOKEN,
+                    "the token in " + file + " has " + token.length() + " characters; the minimum is " + SHORTEST_TOKEN,
                     "for example: openssl rand -hex 16 > " + file);
         } catch (IOException e) {
             throw new ClusterException(
                     "the token file " + file + " cannot be read: " + e.getMessage(),
-                    "write a token of at least " + SHORTEST_TOKEN + " characters into it",
+                    "write a token of at least " + SHORTEST_TOKEN + " characters to it",
                     e);
         }
     }

@@ -13,8 +13,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.IntNode;
 
-/// Parameters of one request: those of its query, or the fields of the JSON object that it sends.
-/// A wrong one is refused with what would be right.
+/// The parameters of one request: its query parameters, or the fields of its JSON body. An invalid parameter is
+/// rejected with a description of the valid values.
 public record Parameters(JsonNode given, boolean areQuery) {
     /// `known` are those that it may have: what is misspelt would otherwise be done as if it were not there.
     public static Parameters ofQuery(ServerRequest request, Collection<String> known) {
@@ -49,9 +49,9 @@ public record Parameters(JsonNode given, boolean areQuery) {
     private static JsonNode requireObject(String what, JsonNode json) {
         if (json.isObject()) return json;
         throw LabProblem.badParameter(
-                what + " is no JSON object but of type "
+                what + " must be a JSON object, but has type "
                         + json.getNodeType().name().toLowerCase(Locale.ROOT),
-                "send fields and their values, for example {\"node\":\"n1\"}");
+                "send an object with fields, for example {\"node\":\"n1\"}");
     }
 
     public Parameters requireOnly(List<String> known) {
@@ -93,7 +93,7 @@ public record Parameters(JsonNode given, boolean areQuery) {
         throw wrong(
                 name,
                 " is neither true nor false",
-                areQuery ? name + "=true or leave it away" : name + " is true or false");
+                areQuery ? name + "=true, or omit it" : name + " must be true or false");
     }
 
     public int number(String name, int unlessGiven, int smallest, int largest) {
@@ -103,7 +103,7 @@ public record Parameters(JsonNode given, boolean areQuery) {
         throw wrong(
                 name,
                 value.isInt() ? " is out of range" : " is not a number",
-                name + " is a number from " + smallest + " to " + largest);
+                name + " must be a number from " + smallest + " to " + largest);
     }
 
     public List<String> texts(String name, List<String> unlessGiven) {
@@ -114,7 +114,7 @@ public record Parameters(JsonNode given, boolean areQuery) {
                 .map(JsonNode::asString)
                 .toList();
         if (value.isArray() && !texts.isEmpty() && texts.size() == value.size()) return texts;
-        throw wrong(name, " is no list", name + " is a list of words");
+        throw wrong(name, " is not a list", name + " is a list of words");
     }
 
     /// One of the constants of an enum, by its name in lower case.
@@ -125,7 +125,7 @@ public record Parameters(JsonNode given, boolean areQuery) {
         if (!has(name)) return unlessGiven;
         var chosen = constants.get(given.path(name).asString(""));
         if (chosen != null) return chosen;
-        throw wrong(name, " is unknown", name + " is one of " + String.join(", ", constants.keySet()));
+        throw wrong(name, " is unknown", name + " must be one of " + String.join(", ", constants.keySet()));
     }
 
     /// All values of a query are text.

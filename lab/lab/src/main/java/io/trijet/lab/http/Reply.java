@@ -7,7 +7,7 @@ import io.helidon.webserver.http.ServerResponse;
 import io.trijet.api.answer.AnswerJson;
 import java.nio.charset.StandardCharsets;
 
-/// An answer that is not a value to be written as JSON with status 200: it writes itself.
+/// A response that writes itself, as opposed to a value that is written as JSON with status 200.
 public interface Reply {
     /// What is thrown before the first byte is answered like any other failure.
     void write(ServerResponse response) throws Exception;

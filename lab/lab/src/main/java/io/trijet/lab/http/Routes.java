@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/// Every path that the lab answers, and by which method: known once, so that the list at `/` has them all and a
-/// call by another method hears which is right. Filled while the server is put together, only read afterwards.
+/// The table of the lab's paths and their methods. It is the single source for the list at `/` and for the error that
+/// names the allowed methods. Filled while the server is built, read-only afterwards.
 public final class Routes {
     private final HttpRouting.Builder routing;
     private final List<Route> all = new ArrayList<>();

@@ -4,7 +4,7 @@ package io.trijet.lab.http;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Time for which a caller wants to wait for the end of what it asked for (`?wait=`). Pure.
+/// How long a caller waits for its operation to finish (`?wait=`). Pure.
 public final class Waiting {
     /// Longer than anything takes.
     public static final Duration TO_THE_END = Duration.ofHours(24);
@@ -27,6 +27,6 @@ public final class Waiting {
     }
 
     private static String hint() {
-        return "wait is a number of seconds from 0 to " + LONGEST_SECONDS + ", true or false";
+        return "wait must be a number of seconds from 0 to " + LONGEST_SECONDS + ", true or false";
     }
 }

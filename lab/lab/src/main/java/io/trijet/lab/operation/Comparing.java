@@ -4,7 +4,7 @@ package io.trijet.lab.operation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `trijet bench --compare`: what is measured. `modes` are words that the command takes.
+/// The options of `trijet bench --compare`. `modes` are mode names as the command accepts them.
 public record Comparing(List<String> modes, int messages, int size, boolean crash) {
     /// In words for a person.
     public String describe() {

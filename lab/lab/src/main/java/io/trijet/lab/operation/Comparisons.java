@@ -10,7 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/// Result of the last comparison, in files that outlive this process. Any thread. `directory` exists.
+/// Stores the result of the last comparison in files that outlive this process. Thread-safe. `directory` must exist.
 public record Comparisons(Path directory) {
     /// Last line that the command printed, and the time when it ended, in milliseconds since 1970.
     public record Kept(long endedMillis, JsonNode result) {}
@@ -36,7 +36,7 @@ public record Comparisons(Path directory) {
     /// For people to read. A `LabProblem` if there was none yet.
     public String lastReport() throws IOException {
         if (Files.exists(report())) return Files.readString(report());
-        throw new LabProblem(404, "nothing was compared yet", "compare with POST /v1/bench, then look again");
+        throw new LabProblem(404, "no comparison has been run yet", "run one with POST /v1/bench, then retry");
     }
 
     private Path file() {

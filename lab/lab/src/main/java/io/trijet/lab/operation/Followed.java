@@ -14,10 +14,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// An operation whose lines go to whoever asked for it, as they come, and which is cancelled when that one has gone.
+/// An operation whose output lines are streamed to the client that started it, and which is cancelled when that client
+/// disconnects.
 ///
-/// Only writing tells whether somebody still reads. So while there is nothing to say, a space is sent twice a second:
-/// JSON allows white space before a value, and neither who reads lines nor who reads values sees anything of it.
+/// A disconnect can only be detected by writing. So while there is no output, a space is sent twice a second: JSON
+/// allows white space before a value, so it affects neither line readers nor JSON parsers.
 public record Followed(Operations operations, String kind, String text, Errand errand) implements Reply {
     static final int MOST_WAITING = 1_024;
     private static final Duration BEAT = Duration.ofMillis(500);
@@ -49,12 +50,12 @@ public record Followed(Operations operations, String kind, String text, Errand e
             throw e;
         }
         var end = operations.await(begun.id(), Waiting.TO_THE_END);
-        if (end.state() == Operation.State.CANCELLED) throw LabProblem.conflict("it was cancelled", "begin it again");
+        if (end.state() == Operation.State.CANCELLED) throw LabProblem.conflict("the operation was cancelled", "start it again");
     }
 
-    /// Whoever takes nothing does not make the errand wait.
+    /// A client that does not read must not block the operation.
     private static void put(BlockingQueue<Optional<String>> lines, String line) throws IOException {
-        if (lines.size() >= MOST_WAITING) throw new IOException("nobody reads the lines: " + MOST_WAITING + " wait");
+        if (lines.size() >= MOST_WAITING) throw new IOException("the client is not reading the output: " + MOST_WAITING + " lines are queued");
         lines.add(Optional.of(line));
     }
 

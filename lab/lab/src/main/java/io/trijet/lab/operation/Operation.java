@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// State of something that takes its time. A value: what goes on later makes another.
+/// The state of a long-running operation. Immutable: progress produces a new value.
 ///
-/// `percent` is null where nobody can say, `result` until it is done, `problem` unless it failed.
+/// `percent` is null if progress is unknown, `result` until the operation is done, and `problem` unless it failed.
 public record Operation(
         String id,
         String kind,
@@ -39,7 +39,7 @@ public record Operation(
     public interface Work {
         Object run(Progress progress) throws Exception;
 
-        /// Means by which the work tells how far it is, and hears that it is cancelled.
+        /// Lets the work report its progress and learn that it was cancelled.
         interface Progress {
             /// How to ask, from time to time, how many percent are done.
             void measuredBy(IntSupplier percent);

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// All operations of a lab: a bounded number runs at once, each on its own thread, and of those that ended the last
-/// are remembered. Any thread.
+/// All operations of a lab. A bounded number run at once, each on its own thread, and the most recently finished are
+/// retained. Thread-safe.
 public final class Operations {
     public static final int MAXIMUM_RUNNING = 8;
     public static final int KEPT = 64;
@@ -104,7 +104,7 @@ public final class Operations {
             listener.accept(now());
         }
 
-        /// Tells how far it is, if that is new.
+        /// Reports the progress if it has changed.
         void measure() {
             synchronized (this) {
                 if (!isRunning() || gauge.isEmpty()) return;
@@ -135,7 +135,7 @@ public final class Operations {
         }
     }
 
-    /// The listener hears each change of each operation.
+    /// The listener receives every change of every operation.
     public Operations(Consumer<Operation> listener) {
         this.listener = listener;
     }
@@ -152,8 +152,8 @@ public final class Operations {
         if (running >= MAXIMUM_RUNNING) {
             throw new LabProblem(
                     429,
-                    running + " operations are running, and no more at a time",
-                    "wait for one, or cancel it: DELETE /v1/operations/{id}");
+                    running + " operations are running, which is the limit",
+                    "wait for one to finish, or cancel it: DELETE /v1/operations/{id}");
         }
         forget();
         var id = Long.toString(++started);
@@ -181,7 +181,7 @@ public final class Operations {
 
     private synchronized Task task(String id) {
         var task = tasks.get(id);
-        if (task == null) throw new LabProblem(404, "there is no operation " + id, "the last " + KEPT + " are kept");
+        if (task == null) throw new LabProblem(404, "unknown operation " + id, "only the last " + KEPT + " are kept");
         return task;
     }
 

@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/// Commands of the tools that bring clusters of their own, one at a time. Meanwhile the learner's nodes stand
-/// still, so that both do not share the processors.
+/// Runs tool commands that start their own clusters, one at a time. The learner's nodes are stopped meanwhile, so that
+/// they do not compete for the CPU.
 public final class ToolRunner {
     private static final String HARNESS = "io.trijet.harness.Main";
     private static final long ENDS_WITHIN_SECONDS = 20;
@@ -45,7 +45,7 @@ public final class ToolRunner {
         void start(List<String> names) throws ClusterException, InterruptedException;
     }
 
-    /// Hears each line, which is a JSON object. Failing to take it ends the run.
+    /// Receives each line, which is a JSON object. An exception ends the run.
     public interface Listener {
         void line(String json) throws IOException;
     }
@@ -57,9 +57,9 @@ public final class ToolRunner {
         this.nodes = nodes;
     }
 
-    /// Runs a command that takes `-o json`, `--data` and `--beside-lab`, and returns its last line: the result. A
-    /// `LabProblem` if one runs already, or if it did not come to a result. The listener hears that last,
-    /// when the learner's nodes run again.
+    /// Runs a command that accepts `-o json`, `--data` and `--beside-lab`, and returns its last line, the result.
+    /// Throws a `LabProblem` if a command is already running or if there is no result. The listener receives the
+    /// result last, after the learner's nodes have been restarted.
     public JsonNode run(List<String> arguments, Work.Progress progress, Listener listener)
             throws ClusterException, IOException, InterruptedException {
         progress.onCancel(this::cancel);
@@ -72,7 +72,7 @@ public final class ToolRunner {
         return AnswerJson.MAPPER.readTree(result);
     }
 
-    /// Runs a comparison with these arguments of its own, and tells how far it is.
+    /// Runs a comparison with these additional arguments, and reports its progress.
     public JsonNode compare(Comparing wish, List<String> arguments, Work.Progress progress, Listener listener)
             throws ClusterException, IOException, InterruptedException {
         var gauge = new Gauge(wish);
@@ -83,14 +83,14 @@ public final class ToolRunner {
         });
     }
 
-    /// Lets a classic mistake happen, and shows it mended.
+    /// Demonstrates a classic bug, and then the fixed behavior.
     public JsonNode show(Bug bug, Work.Progress progress, Listener listener)
             throws ClusterException, IOException, InterruptedException {
         return run(List.of("bug", Integer.toString(bug.number())), progress, listener);
     }
 
-    /// Does nothing itself: the nodes stand still for clusters that somebody else brings, until the thread is
-    /// interrupted. The first line comes when they do, and tells whom that meets.
+    /// Keeps the nodes stopped while another process runs its own clusters, until the thread is interrupted. The
+    /// first line is sent once they have stopped, and names the affected nodes.
     public Object standStill(Listener listener) throws ClusterException, IOException, InterruptedException {
         return alone(listener, () -> {
             listener.line("{\"type\":\"still\"}");
@@ -103,8 +103,8 @@ public final class ToolRunner {
             throws ClusterException, IOException, InterruptedException {
         if (!isRunning.compareAndSet(false, true))
             throw LabProblem.conflict(
-                    "one that brings clusters of its own is running",
-                    "wait for it, or cancel it: GET /v1/operations lists it, DELETE /v1/operations/{id} ends it");
+                    "another operation that starts its own clusters is running",
+                    "wait for it to finish, or cancel it: GET /v1/operations lists it, DELETE" + " /v1/operations/{id} cancels it");
         try {
             var stopped = nodes.stopAll();
             try {
@@ -143,8 +143,7 @@ public final class ToolRunner {
         line.put("step", Line.MAKES_ROOM);
         line.put(
                 "text",
-                "your nodes " + String.join(", ", stopped)
-                        + " are stopped while this runs, so that both do not share the processors");
+                "your nodes " + String.join(", ", stopped) + " are stopped while this runs, so that they do not compete for the CPU");
         listener.line(AnswerJson.text(line));
     }
 
@@ -169,7 +168,7 @@ public final class ToolRunner {
             }
             int code = process.waitFor();
             if (code == 0 && !result.isEmpty()) return result;
-            throw new LabProblem(500, "it ended with code " + code + ": " + said.join(), "try again");
+            throw new LabProblem(500, "the command exited with code " + code + ": " + said.join(), "try again");
         } finally {
             current = Optional.empty();
             end(process);
@@ -214,7 +213,8 @@ public final class ToolRunner {
             return !AnswerJson.MAPPER.readTree(json).has("type");
         }
 
-        /// What is done now: of which mode, or on which side of a bug. Empty if the line tells something else.
+        /// The current step: the mode being measured, or the variant of a bug being run. Empty if the line
+        /// reports something else.
         public static Optional<String> step(String json) {
             var line = AnswerJson.MAPPER.readTree(json);
             if (!line.path("type").asString("").equals("step")) return Optional.empty();

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Operations that take their time: started, watched, cancelled, waited for. They know no node of the lab's cluster.
+/// Long-running operations that can be started, monitored, cancelled and awaited. They do not depend on the nodes of
+/// the lab's cluster.
 ///
-/// Start with `Operation` (how one stands, and the work it does) and `Operations` (all of them, and their threads).
-/// `ToolRunner` runs commands of the test harness as processes of their own,
-/// because they bring clusters of their own; `Comparing` is one of them, and `Comparisons` keeps its result.
-/// `Followed` sends the lines of one to its caller, and ends it when the caller has gone.
+/// Start with `Operation` (the state of one, and its work) and `Operations` (all of them, and their threads).
+/// `ToolRunner` runs commands of the test harness as separate processes, because they start their own clusters;
+/// `Comparing` is one such command, and `Comparisons` stores its result. `Followed` streams an operation's output to
+/// its caller, and cancels it when the caller disconnects.
 @NullMarked
 package io.trijet.lab.operation;
 

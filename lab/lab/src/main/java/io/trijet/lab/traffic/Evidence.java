@@ -39,9 +39,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.rocketmq.common.message.MessageDecoder;
 
-/// Sends and remembers, reads back and compares: the two halves of proving that nothing acknowledged is lost.
+/// Sends and records messages, then reads them back and compares, to prove that no acknowledged message is lost.
 ///
-/// One run of sending or verifying at a time: a verdict over a moving ledger would mean nothing.
+/// Only one send or verify run is active at a time, because a verdict over a changing ledger would be meaningless.
 public final class Evidence implements AutoCloseable {
     private static final Duration CATCHES_UP_WITHIN = Duration.ofSeconds(20);
     private static final Duration LOOKS_WITHIN = Duration.ofSeconds(5);
@@ -63,8 +63,8 @@ public final class Evidence implements AutoCloseable {
     private volatile long toRead;
     private final LongAdder wasRead = new LongAdder();
 
-    /// `nameServers`: where a steady sender looks for its cluster, those of all nodes, as an application would.
-    /// `trouble` hears why the traffic stopped by itself.
+    /// `nameServers`: the name servers for continuous traffic; those of all nodes, as an application would use.
+    /// `trouble` receives the reason if the traffic stops by itself.
     public Evidence(Path ledgerFile, NodeApiClient http, Supplier<String> nameServers, Consumer<String> trouble) {
         this.ledgerFile = ledgerFile;
         this.http = http;
@@ -97,13 +97,14 @@ public final class Evidence implements AutoCloseable {
             throw new IOException(e.getMessage(), e);
         } catch (Ledger.DamagedException e) {
             throw new LabProblem(
-                    503, String.valueOf(e.getMessage()), "./trijet up --fresh begins anew, and discards all data", e);
+                    503, String.valueOf(e.getMessage()), "./trijet up --fresh starts over and discards all data", e);
         } finally {
             lock.unlock();
         }
     }
 
-    /// Sends so many at once. Name servers are those of the nodes that run. `begun` hears who sends before it does.
+    /// Sends a fixed number of messages in one run, using the name servers of the running nodes. `begun` receives
+    /// the sender before it starts.
     public Sender.Outcome send(List<NodePlan> running, int count, int size, Consumer<Sender> begun)
             throws ClusterException, IOException, InterruptedException {
         take();
@@ -134,9 +135,9 @@ public final class Evidence implements AutoCloseable {
     private Ledger ledgerWithRoom(int count) throws IOException {
         if (ledger().count() + count <= Ledger.MAXIMUM_ENTRIES) return ledger();
         throw LabProblem.conflict(
-                "the ledger has " + ledger().count() + " entries, with " + count + " more it would pass "
+                "the ledger has " + ledger().count() + " entries; " + count + " more would exceed the limit of "
                         + Ledger.MAXIMUM_ENTRIES,
-                "send fewer, or begin anew with ./trijet up --fresh, which discards all data");
+                "send fewer messages, or start over with ./trijet up --fresh, which discards all data");
     }
 
     private Ledger ledger() throws IOException {
@@ -151,7 +152,7 @@ public final class Evidence implements AutoCloseable {
         toRead = 0;
         try {
             if (first.told().isEmpty()) {
-                throw LabProblem.conflict("no node answers", "start one with startMaster, or resume a paused one");
+                throw LabProblem.conflict("no node answers", "start one with startMaster, or resume a paused node");
             }
             var expectation = new Expectation(ledger().entries());
             var view = awaitCaughtUp(first, look);
@@ -175,14 +176,13 @@ public final class Evidence implements AutoCloseable {
         return toRead == 0 ? 0 : (int) Math.min(ALMOST_ALL_PERCENT, wasRead.sum() * ALMOST_ALL_PERCENT / toRead);
     }
 
-    /// No replica could tell of all messages if each had some of the broker names.
+    /// If each node held only some of the shards, no node could account for all messages.
     private static void requireAllKept(ClusterView view) {
         for (var group : view.groups())
             for (var account : view.accounts(group))
                 if (account.group().role().equals("none"))
                     throw LabProblem.conflict(
-                            "node " + account.node() + " keeps no messages of " + group
-                                    + ", and only nodes that keep everything can be compared",
+                            "node " + account.node() + " has no replica of " + group + "; only nodes that replicate every broker name can be compared",
                             "run 'trijet node copies all' first");
     }
 
@@ -193,10 +193,10 @@ public final class Evidence implements AutoCloseable {
                     .shutBecause();
             if (shutBecause.isEmpty()) return;
             throw LabProblem.conflict(
-                    "node " + node.name() + " lets no client in: " + shutBecause.get(),
-                    "start or resume as many nodes as are a majority, then verify again");
+                    "node " + node.name() + " rejects clients: " + shutBecause.get(),
+                    "start or resume a majority of the nodes, then verify again");
         } catch (NodeApiClient.Refused e) {
-            throw new IOException(node.name() + " does not say how it stands: " + e.detail(), e);
+            throw new IOException(node.name() + " did not report its status: " + e.detail(), e);
         }
     }
 
@@ -269,7 +269,7 @@ public final class Evidence implements AutoCloseable {
         } finally {
             if (!isTaken) traffic.resume();
         }
-        if (!isTaken) throw new LabProblem(409, "another call is still sending or verifying", "wait for it to end");
+        if (!isTaken) throw new LabProblem(409, "another call is still sending or verifying", "wait for it to finish");
     }
 
     private void give() {
@@ -303,10 +303,10 @@ public final class Evidence implements AutoCloseable {
                     answer.messages().ifPresent(messages -> decode(messages, reader));
                     long to = answer.to();
                     if (to >= answer.end()) return;
-                    if (to <= from) throw new IOException(node.name() + " does not get past position " + from);
+                    if (to <= from) throw new IOException(node.name() + " does not advance past position " + from);
                     from = to;
                 } catch (NodeApiClient.Refused e) {
-                    throw new IOException(node.name() + " did not tell what it does not serve: " + e.detail(), e);
+                    throw new IOException(node.name() + " did not report the messages that it does not serve yet: " + e.detail(), e);
                 }
             }
         }

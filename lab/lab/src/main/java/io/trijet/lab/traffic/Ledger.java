@@ -19,12 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
-/// Every acknowledged send, on the disk: what the cluster owes.
+/// The on-disk record of every acknowledged send: the messages that the cluster must not lose.
 ///
-/// One line per send (`id topic broker queue offset message-id attempts crc`, tab-separated), only ever
-/// appended. A send counts as acknowledged once its line is forced; a crash before that leaves a message the
-/// cluster has and the ledger does not claim. A torn last line is cut when the ledger is opened. One writer at
-/// a time; `count` may be asked on any thread.
+/// Append-only, one line per send (`id topic broker queue offset message-id attempts crc`, tab-separated). A send
+/// counts as acknowledged once its line is fsynced; a crash before that leaves a message that the cluster has and the
+/// ledger does not list. A torn last line is truncated when the ledger is opened. One writer at a time; `count` may be
+/// called on any thread.
 public final class Ledger implements AutoCloseable {
     /// A verdict holds all entries in memory, about 300 bytes each.
     public static final long MAXIMUM_ENTRIES = 3_000_000;
@@ -77,7 +77,7 @@ public final class Ledger implements AutoCloseable {
             for (var line = reader.readLine(); line != null; line = reader.readLine()) {
                 long next = bytes + line.length() + 1;
                 if (next > size || !isWhole(line)) {
-                    if (next < size) throw new DamagedException(file + " is damaged in line " + (lines + 1));
+                    if (next < size) throw new DamagedException(file + " is corrupt at line " + (lines + 1));
                     break;
                 }
                 bytes = next;
@@ -92,8 +92,8 @@ public final class Ledger implements AutoCloseable {
         return count;
     }
 
-    /// Appends and forces. Counted when it returns. After a failure the last lines may be torn: close it and
-    /// open it anew.
+    /// Appends and fsyncs. The entries are counted when it returns. After a failure the last lines may be torn:
+    /// close and reopen the ledger.
     public void append(List<Acknowledged> entries) throws IOException {
         if (entries.isEmpty()) return;
         var lines = new StringBuilder();
@@ -140,7 +140,7 @@ public final class Ledger implements AutoCloseable {
     /// Entries share what they have in common: there are many, and few queues.
     private static Acknowledged parse(String line, Map<QueueName, QueueName> queues) throws DamagedException {
         var fields = line.split("\t", -1);
-        if (fields.length != FIELDS || !isWhole(line)) throw new DamagedException("damaged ledger line: " + line);
+        if (fields.length != FIELDS || !isWhole(line)) throw new DamagedException("corrupt ledger line: " + line);
         var queue = new QueueName(fields[1], fields[2], Integer.parseInt(fields[3]));
         return new Acknowledged(
                 SentMessageId.parse(fields[0]),

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/// Figures of the lab's own sends, as its producers saw them. Any thread.
+/// Statistics of the lab's own sends, as its producers measured them. Thread-safe.
 public final class SendMeter {
     /// An acknowledgement that comes this long after the one before it, of the same group, ends a pause.
     static final long PAUSE_MILLIS = 20;
@@ -82,7 +82,7 @@ public final class SendMeter {
         }
     }
 
-    /// Whoever began has ended.
+    /// The sender that began has finished.
     void ended() {
         synchronized (rhythms) {
             senders--;

@@ -30,10 +30,9 @@ import org.apache.rocketmq.common.message.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends through the official client with its default settings, and writes every acknowledgement into the ledger.
+/// Sends through the official client with its default settings, and writes every acknowledgement to the ledger.
 ///
-/// One run at a time. Each stream sends one message after the other; the calling thread writes the ledger
-/// meanwhile.
+/// One run at a time. Each stream sends its messages sequentially while the calling thread writes the ledger.
 public final class Sender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sender.class);
     public static final String TOPIC = "level14";
@@ -57,8 +56,8 @@ public final class Sender implements AutoCloseable {
             return perSecond == 0 ? Duration.ZERO : Duration.ofSeconds(1).dividedBy(perSecond);
         }
 
-        /// When the message after the one that was due at `lastNanos` is due, as of now. Those that could not be sent
-        /// in time are not made up for in a burst: whoever comes late takes the next moment.
+        /// Returns when the next message is due, given that the previous one was due at `lastNanos`. Missed
+        /// slots are not made up in a burst: a late sender takes the next slot.
         long nextNanos(long lastNanos, long nowNanos) {
             long next = lastNanos + interval().toNanos();
             return next - nowNanos < 0 ? nowNanos : next;
@@ -94,7 +93,7 @@ public final class Sender implements AutoCloseable {
         try {
             Connections.admin(namesrvAddresses).createMissingTopic(TOPIC, QUEUES, Permission.READ_WRITE);
         } catch (Failure e) {
-            LOG.warn("topic not created, sending all the same topic={} reason=\"{}\"", TOPIC, e.getMessage());
+            LOG.warn("failed to create the topic, sending anyway topic={} reason=\"{}\"", TOPIC, e.getMessage());
         }
     }
 

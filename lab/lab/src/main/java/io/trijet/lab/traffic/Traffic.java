@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Sends that go on at a steady pace until somebody changes it: an application that the cluster serves meanwhile.
+/// Continuous sends at a steady, adjustable rate, standing in for an application that uses the cluster.
 ///
-/// One thread of its own sends, run after run; a run ends when the pace is changed, or while somebody wants the
-/// ledger to stand still. What others want of it, and the sender at work, are guarded by this object's monitor.
+/// A dedicated thread sends in consecutive runs. A run ends when the rate changes, or when another caller needs the
+/// ledger to stay unchanged. The requested state and the active sender are guarded by this object's monitor.
 public final class Traffic implements AutoCloseable {
     public static final int MAXIMUM_PER_SECOND = 5_000;
 
@@ -34,8 +34,8 @@ public final class Traffic implements AutoCloseable {
 
     /// One run of sends whose acknowledgements go into the ledger.
     public interface Sending {
-        /// Tells `begun` who sends before it sends. Returns when that sender was stopped.
-        /// A `LabProblem` means that nothing more can be sent.
+        /// Passes the sender to `begun` before it starts, and returns when that sender is stopped. A
+        /// `LabProblem` means that nothing more can be sent.
         void send(Sender.Order order, Consumer<Sender> begun) throws IOException, InterruptedException;
     }
 
@@ -45,7 +45,7 @@ public final class Traffic implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("traffic").unstarted(this::run);
     }
 
-    /// Sends nothing yet. `trouble` hears a sentence when it had to stop by itself.
+    /// Does not send yet. `trouble` receives a message if the traffic has to stop by itself.
     public static Traffic start(Sending sending, Consumer<String> trouble) {
         var traffic = new Traffic(sending, trouble);
         traffic.thread.start();

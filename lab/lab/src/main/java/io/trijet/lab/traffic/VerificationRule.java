@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides from what all live replicas hold whether anything acknowledged is lost. Pure.
+/// Decides from the contents of all live replicas whether any acknowledged message is lost. Pure.
 final class VerificationRule {
     private VerificationRule() {}
 
@@ -17,7 +17,7 @@ final class VerificationRule {
                 .filter(replica -> leader.isPresent() && leader.get().equals(replica.node()))
                 .findFirst()
                 .or(() -> replicas.stream().max(Comparator.comparingLong(VerificationRule::held)));
-        if (speaker.isEmpty()) throw new IllegalArgumentException("no live replica to judge by");
+        if (speaker.isEmpty()) throw new IllegalArgumentException("no live replica to verify against");
         var spoken = speaker.get();
         boolean areClean = replicas.stream().allMatch(ReplicaCounts::isClean);
         return new Verification(
@@ -40,8 +40,6 @@ final class VerificationRule {
 
     private static String whatToDo(ReplicaCounts spoken) {
         if (spoken.notYetServed() == 0) return "";
-        return spoken.notYetServed() + " acknowledged messages are in the log of " + spoken.node()
-                + ", which serves them once somebody leads: promote?node=" + spoken.node()
-                + ", or start the master again, then verify again";
+        return spoken.notYetServed() + " acknowledged messages are in the log of " + spoken.node() + ", which serves them once there is a leader: promote?node=" + spoken.node() + ", or restart the master, then verify again";
     }
 }

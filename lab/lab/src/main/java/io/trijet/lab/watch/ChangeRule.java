@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Derives events from a node's own account of its last changes of role (`changes`). Pure.
+/// Derives events from a node's own report of its recent role changes (`changes`). Pure.
 final class ChangeRule {
     private static final Map<String, Kind> KINDS = Map.of(
             "leads", Kind.ELECTED,
@@ -21,7 +21,7 @@ final class ChangeRule {
 
     private ChangeRule() {}
 
-    /// The changes in `now` that came after those in `before`: both are what one node tells of a group.
+    /// The changes in `now` that came after those in `before`. Both are one node's reports for one shard.
     static List<Draft> drafts(String node, String group, List<Change> before, List<Change> now, boolean elects) {
         long lastMillis = before.stream().mapToLong(Change::atMillis).max().orElse(0);
         var drafts = new ArrayList<Draft>();
@@ -34,10 +34,10 @@ final class ChangeRule {
                     change.atMillis() > lastMillis || (change.atMillis() == lastMillis && !before.contains(change));
             if (isNew && led && (kind == Kind.LEADERLESS || kind == Kind.FOLLOWS))
                 drafts.add(Draft.inGroup(
-                        change.atMillis(), Kind.STEPPED_DOWN, part, node + " leads " + group + " no longer."));
+                        change.atMillis(), Kind.STEPPED_DOWN, part, node + " is no longer the leader of " + group + "."));
             if (isNew) drafts.add(Draft.inGroup(change.atMillis(), kind, part, text(part, change, elects)));
-            // Whoever votes for another has heard of a term above its own: what it was ends with the next change. And
-            // whoever handed over follows already.
+            // A node that votes for another has seen a higher term, so its previous role ends with the next
+            // change. A node that transferred leadership is already a follower.
             if (kind != Kind.VOTED && kind != Kind.TRANSFER) led = kind == Kind.ELECTED || kind == Kind.SAFE;
         }
         return drafts;
@@ -50,13 +50,12 @@ final class ChangeRule {
         return switch (change.change()) {
             case "leads" ->
                 node + (elects ? " was elected leader of " : " leads ") + group + " in term " + part.term() + ".";
-            case "safe" -> node + " acknowledges for " + group + ": what it found when its term began is safe.";
+            case "safe" -> node + " acknowledges sends for " + group + ": the log from before its term is committed.";
             case "voted" ->
-                node + " votes for " + (whom.equals(node) ? "itself" : whom) + " to lead " + group + " in term "
-                        + part.term() + ".";
-            case "leaderless" -> node + " knows no leader of " + group + ".";
+                node + " votes for " + (whom.equals(node) ? "itself" : whom) + " as leader of " + group + " in term " + part.term() + ".";
+            case "leaderless" -> node + " has no known leader for " + group + ".";
             case "follows" -> node + " follows " + whom + " in " + group + ".";
-            default -> node + " handed " + group + " over to " + whom + ": " + change.why() + ".";
+            default -> node + " transferred leadership of " + group + " to " + whom + ": " + change.why() + ".";
         };
     }
 }

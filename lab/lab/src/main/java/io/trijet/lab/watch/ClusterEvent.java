@@ -4,9 +4,9 @@ package io.trijet.lab.watch;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Event in the cluster, with a sentence for people. `id` rises with the order in which the lab heard of it,
-/// `atMillis` is when it happened, or ended if it took a while: `durationMillis`. `fault` is the id of the one that
-/// was injected or healed.
+/// An event in the cluster, with a human-readable description. `id` increases in the order in which the lab learned of
+/// the events. `atMillis` is when it happened or, if it has a `durationMillis`, when it ended. `fault` is the id of the
+/// fault that was injected or healed.
 public record ClusterEvent(
         long id,
         long atMillis,

@@ -12,11 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The cluster as of one look, with what is remembered from earlier ones: what silent nodes said last, the highest
-/// term that was ever heard of for each group, and whether the first nodes were started a moment ago. Pure,
-/// immutable.
+/// The cluster as of one poll, plus what is retained from earlier polls: the last reports of unresponsive nodes, the
+/// highest term seen for each shard, and whether the first nodes have only just started. Pure, immutable.
 ///
-/// `isStarting`: since a node was started where none ran, some group has not been led yet.
+/// `isStarting`: a node was started while none was running, and some shard has not had a leader since.
 public record ClusterSnapshot(
         long atMillis, Optional<ClusterPlan> plan, List<Node> nodes, Map<String, Long> terms, boolean isStarting) {
     /// A node whose process runs and that did not answer for longer is silent.

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Answers of all nodes about their groups, asked at one moment. An immutable picture.
+/// An immutable view of what all nodes reported about their shards at one moment.
 public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes) {
     /// One node: its process in the lab's words and, if it answered, its own account of its groups.
     public record NodeView(NodePlan plan, String process, Optional<Long> pid, Optional<NodeAccount> account) {
@@ -76,8 +76,8 @@ public record ClusterView(long atMillis, ClusterPlan plan, List<NodeView> nodes)
                 .toList();
     }
 
-    /// Every running node knows the one leader, which waits for a replica if there is one that runs: what a
-    /// client is told by any of them is then the same.
+    /// Every running node knows the same leader, and that leader waits for a replica if one is running. A client
+    /// then gets the same response from any node.
     private boolean isSettled(String group) {
         var leader = leader(group);
         if (leader.isEmpty()) return false;

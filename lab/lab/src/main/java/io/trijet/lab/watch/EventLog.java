@@ -6,10 +6,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Events, numbered in the order in which the lab heard of it; of many the oldest are forgotten.
+/// A bounded log of events, numbered in the order in which the lab learned of them; the oldest are dropped.
 ///
-/// Any thread adds and reads. The listener hears each in the order of the numbers, when it can already be read here.
-/// Numbers begin with the time of the start, so that those of a later lab are greater.
+/// Thread-safe. The listener receives the events in id order, each after it has become readable here. Ids begin at the
+/// start time, so those of a later lab are greater.
 public final class EventLog {
     public static final int KEPT = 2_000;
 

@@ -10,9 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/// Derives events from two looks, in the order in which they happened. Pure.
+/// Derives events from two consecutive polls, in the order in which they happened. Pure.
 ///
-/// What the lab did itself (kills, pauses, starts) it tells itself: here is only what it sees.
+/// Covers only what the lab observes. Its own actions (kills, pauses, starts) are reported where they are taken.
 public final class EventRule {
     private static final double MILLIS_PER_SECOND = 1_000;
 
@@ -48,14 +48,14 @@ public final class EventRule {
         if (!answers) {
             long lastHeard = node.answeredMillis().orElse(node.sinceMillis());
             return List.of(Draft.ofNode(
-                    lastHeard, Kind.SILENT, node.name(), node.name() + " runs, but does not answer any more."));
+                    lastHeard, Kind.SILENT, node.name(), node.name() + " is running but has stopped responding."));
         }
         double seconds = known.silentMillis(now.atMillis()) / MILLIS_PER_SECOND;
         boolean isFirst =
                 known.answeredMillis().isEmpty() || known.answeredMillis().get() < known.sinceMillis();
         var text = isFirst
                 ? node.name() + " answers."
-                : String.format(Locale.ROOT, "%s answers again, after %.1f s.", node.name(), seconds);
+                : String.format(Locale.ROOT, "%s is responding again after %.1f s.", node.name(), seconds);
         return List.of(Draft.ofNode(now.atMillis(), Kind.ANSWERS, node.name(), text));
     }
 
@@ -69,7 +69,7 @@ public final class EventRule {
                 part,
                 String.format(
                         Locale.ROOT,
-                        "%s removed %,d bytes from its log of %s that were never safe, and keeps them in diverged/.",
+                        "%s truncated %,d uncommitted bytes from its log of %s and saved them in diverged/.",
                         node,
                         bytes,
                         part.group())));

@@ -6,9 +6,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 import java.util.Optional;
 
-/// One change of a leader, as the lab tells it. `at` and `outageMillis` are there if the lab knows a fault before
-/// it: the outage lasts from the fault until what the new leader acknowledges is safe. The `phases` are fields of
-/// their own, such as `electMillis`, and follow each other, each from the end of the one before it that was seen.
+/// One leader change, as the lab reports it. `at` and `outageMillis` are present if the lab knows of a preceding fault:
+/// the outage lasts from the fault until the new leader's log is committed and it can acknowledge sends. The `phases`
+/// are separate fields, such as `electMillis`. They are consecutive: each starts at the end of the last observed phase
+/// before it.
 public record Failover(
         String group,
         String from,

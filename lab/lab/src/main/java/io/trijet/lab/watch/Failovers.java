@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Every change of a leader that the lab saw, with the time each of its phases took.
+/// Every leader change that the lab observed, with the duration of each phase.
 ///
-/// The fault is what the lab did or noticed; everything after it is what the nodes report of themselves (`changes`
-/// in `/v1/replication`), by the clock of this one machine. What nobody reported is left out, never made up. Any
-/// thread.
+/// The fault is what the lab did or noticed. Everything after it comes from the nodes' own reports (`changes` in
+/// `/v1/replication`), timed by this machine's clock. Phases that no node reported are omitted, never estimated.
+/// Thread-safe.
 public final class Failovers {
     /// More are forgotten, the oldest first.
     public static final int KEPT = 100;
 
-    private static final String NO_FAULT = "no fault that the lab knows of";
+    private static final String NO_FAULT = "no fault known to the lab";
 
     private final Map<String, Led> known = new HashMap<>();
     private final Map<String, Fault> faults = new HashMap<>();
@@ -32,7 +32,7 @@ public final class Failovers {
     /// Fault of a node, and its time.
     private record Fault(String what, long atMillis) {}
 
-    /// Leadership of one node. `sinceMillis` is 0 where the leader no longer tells.
+    /// One node's leadership. `sinceMillis` is 0 if the leader no longer reports it.
     private record Led(String leader, long term, long sinceMillis) {}
 
     /// One change. Its times are filled in as the nodes report them.
@@ -54,7 +54,7 @@ public final class Failovers {
             this.fault = fault;
         }
 
-        /// The nodes gave the lead to whom it belongs, and nobody missed anything.
+        /// The nodes moved leadership to the preferred leader, without an outage.
         boolean isBalancing() {
             return fault.isEmpty() && !isHandover && why.isPresent();
         }
@@ -77,7 +77,7 @@ public final class Failovers {
         known.clear();
     }
 
-    /// The lab had the lead of the group handed over, or made another node its leader, which opened `term`.
+    /// Records that the lab transferred leadership of the shard, or promoted another node, which started `term`.
     public synchronized void handedOver(String group, long term) {
         handovers.put(group, term);
         for (var entry : entries) entry.isHandover |= entry.group.equals(group) && entry.after.term() == term;
@@ -147,7 +147,7 @@ public final class Failovers {
         entries.removeIf(entry -> entry.fault.isEmpty() && !entry.isHandover);
     }
 
-    /// The lab's own producer, as far as it tells when a broker name acknowledged again.
+    /// The lab's own producer, as the source of the time at which a shard acknowledged sends again.
     public interface Producer {
         OptionalLong firstAcknowledgedAfter(String group, long fromMillis);
     }
@@ -178,9 +178,9 @@ public final class Failovers {
 
     private static String cause(Entry entry) {
         if (entry.fault.isPresent()) return entry.fault.get().what();
-        if (entry.isHandover) return "handed over by the lab";
+        if (entry.isHandover) return "leadership transferred by the lab";
         return entry.why
-                .map(why -> entry.before.leader() + " handed it over: " + why)
+                .map(why -> entry.before.leader() + " transferred leadership: " + why)
                 .orElse(NO_FAULT);
     }
 

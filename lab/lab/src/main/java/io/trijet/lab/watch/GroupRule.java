@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A group as people see it, from what its nodes said: each row from who knows best, and with its age. Pure.
+/// Builds the displayed state of a shard from its nodes' reports. Each row comes from the best-informed source and
+/// carries its age. Pure.
 public final class GroupRule {
     private GroupRule() {}
 
@@ -54,14 +55,15 @@ public final class GroupRule {
         var leading = leader.flatMap(at -> at.group(group));
         var ownRow = own.flatMap(account -> account.replica(node.name()));
         var told = leading.flatMap(account -> account.replica(node.name()));
-        // What the node says of itself is younger than what the leader heard of it. Of one that is silent both are
-        // old: the longer log is the later word.
+        // A node's own report is more recent than the leader's view of it. For an unresponsive node both are
+        // stale, and the longer log is the more recent.
         var best = answers && ownRow.isPresent() ? ownRow : longer(ownRow, told);
         long end = leading.map(GroupAccount::end).orElse(0L);
         boolean isCrowned = leader.filter(node::equals).isPresent();
         return new State.Replica(
                 node.name(),
-                // Who claims to lead without the crown has only not heard of the other.
+                // A node that claims leadership but is not the recognized leader has not learned of the
+                // new leader yet.
                 own.filter(account -> answers && (isCrowned || !account.leads()))
                         .map(GroupAccount::role)
                         .orElse(""),
@@ -87,8 +89,8 @@ public final class GroupRule {
 
     /// The leader of a broker name in one snapshot.
     ///
-    /// Only a node that answers now and says of itself that it leads in the highest term anybody ever told of:
-    /// neither a silent node nor a deposed one that has not heard of it yet, and never two.
+    /// Only a node that responds now and reports itself as leader in the highest term ever seen. Never an
+    /// unresponsive node, a deposed leader that has not noticed yet, or two nodes.
     static Optional<ClusterSnapshot.Node> leader(ClusterSnapshot snapshot, String group) {
         long highest = snapshot.terms().getOrDefault(group, 0L);
         var claiming = snapshot.nodes().stream()

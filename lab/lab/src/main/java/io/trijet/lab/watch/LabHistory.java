@@ -5,9 +5,10 @@ import io.trijet.harness.cluster.NodePlan;
 import io.trijet.lab.watch.ClusterEvent.Draft;
 import io.trijet.lab.watch.ClusterEvent.Kind;
 
-/// The lab's memory of its cluster's past: who led when and why that changed, and what happened. Any thread.
+/// The history of the lab's cluster: its leaders, the causes of leader changes, and events. Thread-safe.
 public record LabHistory(Failovers failovers, EventLog eventLog) {
-    /// `what` goes on after the node's name. Told before or just when it is done: what follows from it comes later.
+    /// `what` is appended to the node's name. Call this before or at the time of the action, so that its effects
+    /// are listed after it.
     public void happened(Kind kind, NodePlan node, String what) {
         eventLog.add(Draft.ofNode(System.currentTimeMillis(), kind, node.name(), node.name() + " " + what));
     }

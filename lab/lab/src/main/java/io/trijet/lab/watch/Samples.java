@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The last ten minutes, second by second; older ones are forgotten. Written by the watch, read by any thread.
+/// One sample per second for the last ten minutes; older samples are dropped. Written by the watch, read by any thread.
 public final class Samples {
     public static final int KEPT = 600;
 

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The whole picture for people and programs: the JSON of `/v1/state`, field by field. What is not known is null.
-/// `standStill`: why all nodes are stopped on purpose, a clause; null while they are not.
+/// The complete state: the JSON of `/v1/state`, field by field. Unknown values are null. `standStill` is a clause that
+/// says why all nodes are stopped on purpose, and null otherwise.
 public record State(
         long atMillis,
         @Nullable String mode,

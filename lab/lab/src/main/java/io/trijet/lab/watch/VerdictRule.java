@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Decides from one look how the cluster stands, in one sentence. Pure.
+/// Summarizes the cluster's health from one poll in one sentence. Pure.
 public final class VerdictRule {
     private VerdictRule() {}
 
     /// The last change of a leader: how long ago, and what it cost if that is known.
     public record LastSwitch(Duration ago, Optional<Long> outageMillis) {}
 
-    /// Facts that the nodes do not tell. `standStill`: why the nodes are stopped on purpose.
+    /// Facts that the nodes do not report. `standStill`: why the nodes are stopped on purpose.
     public record Besides(
             List<State.Fault> faults,
             Optional<LastSwitch> lastSwitch,
@@ -40,8 +40,7 @@ public final class VerdictRule {
         if (isStopped && besides.standStill().isPresent())
             return new Verdict(
                     Level.IDLE,
-                    "The nodes are stopped because " + besides.standStill().get()
-                            + ": they are started again afterwards.");
+                    "The nodes are stopped because " + besides.standStill().get() + "; they restart afterwards.");
         if (isStopped) return new Verdict(Level.IDLE, "No node is running: start them.");
         var leaderless = groups.stream().filter(group -> !group.isLed()).toList();
         if (!leaderless.isEmpty() && isStarting(snapshot, besides.faults()))
@@ -71,7 +70,7 @@ public final class VerdictRule {
         int all = snapshot.nodes().size();
         long answering = snapshot.nodes().stream().filter(snapshot::answers).count();
         boolean isElecting = snapshot.plan().orElseThrow().mode().electsLeaders() && answering > all / 2;
-        return answering + " of " + all + " nodes answer" + (isElecting ? ", and elect a leader" : " so far");
+        return answering + " of " + all + " nodes respond" + (isElecting ? " and are electing a leader" : " so far");
     }
 
     private static Verdict leaderless(
@@ -80,16 +79,16 @@ public final class VerdictRule {
         var why = sentence(whyNobodyLeads(snapshot, faults));
         boolean isAll = leaderless.size() == groups.size();
         return isAll
-                ? new Verdict(Level.DOWN, "Down: nobody leads " + names + ". " + why)
+                ? new Verdict(Level.DOWN, "Down: no leader for " + names + ". " + why)
                 : new Verdict(
                         Level.DEGRADED,
-                        "Degraded: nobody leads " + names + "; clients turn to the other broker names. " + why);
+                        "Degraded: no leader for " + names + "; clients use the other broker names. " + why);
     }
 
     private static String whyNobodyLeads(ClusterSnapshot snapshot, List<State.Fault> faults) {
         var mode = snapshot.plan().orElseThrow().mode();
         if (!mode.electsLeaders())
-            return "nobody is elected in mode " + mode.word() + ": promote a node, or start the master again";
+            return "mode " + mode.word() + " has no elections: promote a node, or restart the master";
         var drained = snapshot.nodes().stream()
                 .filter(snapshot::isDrained)
                 .map(ClusterSnapshot.Node::name)
@@ -97,7 +96,7 @@ public final class VerdictRule {
         long voting = snapshot.nodes().stream().filter(snapshot::answers).count() - drained.size();
         int all = snapshot.nodes().size();
         int majority = all / 2 + 1;
-        var answer = voting + " of " + all + " nodes answer"
+        var answer = voting + " of " + all + " nodes respond"
                 + (drained.isEmpty() ? "" : " and vote (drained: " + String.join(", ", drained) + "; restart it)");
         if (voting < majority) return answer + ", and " + majority + " are needed to elect a leader";
         if (faults.isEmpty()) return answer + ", so they are electing one";
@@ -112,22 +111,22 @@ public final class VerdictRule {
     private static List<String> troubles(ClusterSnapshot snapshot, List<Group> groups, Besides besides) {
         var troubles = new ArrayList<String>();
         for (var fault : besides.faults()) troubles.add(fault.text());
-        if (besides.areSendsInVain()) troubles.add("none of the lab's sends is acknowledged");
+        if (besides.areSendsInVain()) troubles.add("none of the lab's sends are acknowledged");
         for (var node : snapshot.nodes()) {
             if (!node.seen().isRunning()) {
                 troubles.add(node.name() + " is " + node.seen().process());
             } else if (!snapshot.answers(node)) {
                 troubles.add(node.name() + " does not answer");
             } else if (node.isDrained()) {
-                troubles.add(node.name() + " is drained and counts for no majority until it is restarted");
+                troubles.add(node.name() + " is drained and does not count toward a quorum until it is restarted");
             } else {
                 var behind = groups.stream()
                         .filter(group -> group.replicas().stream()
                                 .anyMatch(row -> row.node().equals(node.name()) && !row.inSync()))
                         .map(Group::group)
                         .toList();
-                if (!behind.isEmpty()) troubles.add(node.name() + " catches up in " + String.join(", ", behind));
-                node.shutBecause().ifPresent(why -> troubles.add(node.name() + " refuses clients and says: " + why));
+                if (!behind.isEmpty()) troubles.add(node.name() + " is catching up on " + String.join(", ", behind));
+                node.shutBecause().ifPresent(why -> troubles.add(node.name() + " rejects clients: " + why));
             }
         }
         return troubles;

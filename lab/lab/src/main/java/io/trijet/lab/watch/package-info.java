@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The state of the cluster as seen from outside, and what happened between two looks. No node is asked here.
+/// The cluster's state as seen from outside, and the events between two polls. Nothing here contacts a node.
 ///
-/// Start with `ClusterSnapshot` (one look, with what is remembered of nodes that do not answer),
-/// then the rules, all pure: `GroupRule` (who leads, and a broker name for people), `VerdictRule` (the sentence)
-/// and `EventRule` (what happened). `EventLog`, `Samples` and `Failovers` (what each change of a leader took)
-/// remember; `State` is what callers get.
+/// Start with `ClusterSnapshot` (one poll, plus the last known state of unresponsive nodes), then the rules, all pure:
+/// `GroupRule` (the leader and the displayed state of a shard), `VerdictRule` (the one-sentence summary) and
+/// `EventRule` (events). `EventLog`, `Samples` and `Failovers` (the duration of each leader change) keep the history;
+/// `State` is what callers receive.
 @NullMarked
 package io.trijet.lab.watch;
 

@@ -6,8 +6,8 @@ import io.trijet.protocol.message.MessageProperties;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Fuzzes SQL92 filters: an expression up to a line break, then a message's properties. The filter must refuse
-/// the expression with a reason, or evaluate it.
+/// Fuzzes SQL92 filters. The input is an expression up to a line break, then a message's properties. The filter must
+/// either reject the expression with a reason or evaluate it.
 public final class SqlFilterAttack implements FuzzTarget {
     @Override
     public void attack(byte[] input) {
@@ -17,7 +17,7 @@ public final class SqlFilterAttack implements FuzzTarget {
         switch (SqlFilter.parse(end < 0 ? text : text.substring(0, end))) {
             case SqlFilter.Parsed.Good(var filter) -> filter.matches(properties);
             case SqlFilter.Parsed.Bad(var why) -> {
-                if (why.isBlank()) throw new AssertionError("refused without a reason");
+                if (why.isBlank()) throw new AssertionError("rejected without a reason");
             }
         }
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Fuzzes the messages by which a cluster is formed, and the list of nodes in them.
+/// Fuzzes the messages that bootstrap a cluster, and the node list in them.
 public final class FormingAttack {
     private static final String NODES = "7 voter/r1,10.0.0.1:10912,n0 left,10.0.0.2:10912,n1 voter,10.0.0.3:10912,n2"
             + " away,10.0.0.4:10912,n3 voter,mq5:10912,n4 broker=open,0:a1/2:b2/4:c3,broker-b copies=3:0,21";

@@ -14,15 +14,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/// Fuzzes messages between members about their clients. What is decoded is encoded and decoded again, and must
-/// be equal.
+/// Fuzzes the client registration messages between members. A decoded message must survive an encode and decode round
+/// trip unchanged.
 public final class RegistrationMessageAttack implements FuzzTarget {
     @Override
     public void attack(byte[] input) {
         var news = RegistrationMessage.decode(MemorySegment.ofArray(input));
         if (news.isEmpty()) return;
         var again = RegistrationMessage.decode(news.get().encode());
-        if (!again.equals(news)) throw new AssertionError("read " + news + ", wrote it, and read " + again);
+        if (!again.equals(news)) throw new AssertionError("decoded " + news + ", but the round trip gave " + again);
     }
 
     @Override

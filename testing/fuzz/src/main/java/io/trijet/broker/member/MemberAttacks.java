@@ -7,7 +7,7 @@ import io.trijet.fuzz.input.FuzzTarget;
 import java.util.List;
 import java.util.Optional;
 
-/// Fuzzes what new nodes and members tell of themselves.
+/// Fuzzes the messages in which joining nodes and members describe themselves.
 public final class MemberAttacks {
     private static final DiskReport DISK = new DiskReport(1L << 40, 1L << 30, List.of());
 

@@ -7,7 +7,7 @@ import io.trijet.fuzz.input.FuzzTarget;
 import java.util.List;
 import java.util.Optional;
 
-/// Fuzzes what members tell each other of their client addresses.
+/// Fuzzes the messages in which members advertise their client addresses to each other.
 public final class AddressAttack {
     private AddressAttack() {}
 

@@ -23,7 +23,7 @@ public final class GuardAttack implements FuzzTarget {
         boolean mayChange =
                 mayRead && HttpAccess.isJson(lines[3]) && RULE.refusePage(asked).isEmpty();
         boolean isForeignPage = !asked.origin().isEmpty() && !asked.origin().endsWith("//" + asked.host());
-        if (isForeignPage && mayChange) throw new AssertionError("a foreign page may change: " + asked);
+        if (isForeignPage && mayChange) throw new AssertionError("a cross-site page is allowed to make changes: " + asked);
     }
 
     @Override

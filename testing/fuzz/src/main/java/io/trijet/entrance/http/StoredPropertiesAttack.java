@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 /// input:  system flag (1) | room (1) | properties, as a remoting producer sends them
 /// ```
 ///
-/// Unless `room` is 0, the properties are padded until only so many bytes are left for those that the broker adds.
+/// Unless `room` is 0, the properties are padded until only that many bytes are left for the properties that the broker
+/// adds.
 public final class StoredPropertiesAttack implements FuzzTarget {
     private static final String TOPIC = GrpcRequests.TOPIC.getName();
     private static final String SQL = "n > 1 OR TAGS IN ('a') OR KEYS CONTAINS 'k' OR good = 'yes'";

@@ -25,10 +25,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/// Fuzzes a client's byte stream. However the network splits it, the same frames must be decoded and the same
-/// ones refused.
+/// Fuzzes a client's byte stream. However the network splits it, the same frames must be decoded and the same ones
+/// rejected.
 ///
-/// The first byte is the size of the pieces.
+/// The first byte is the chunk size.
 public final class StreamAttack implements FuzzTarget {
     private static final RemotingLimits LIMITS = RemotingLimits.DEFAULT;
 
@@ -53,7 +53,7 @@ public final class StreamAttack implements FuzzTarget {
         return new FairTurns(eachLookTakesTime, new FairTurns.Passes(loop, loop));
     }
 
-    /// The frames and refusals of a stream.
+    /// The decoded and rejected frames of a stream.
     private record Outcome(List<String> frames, boolean isOpen) {}
 
     @Override
@@ -62,7 +62,7 @@ public final class StreamAttack implements FuzzTarget {
         var stream = Arrays.copyOfRange(input, 1, input.length);
         var whole = outcome(stream, stream.length);
         var pieces = outcome(stream, 1 + (input[0] & 0xff));
-        if (!whole.equals(pieces)) throw new AssertionError("in one piece " + whole + ", cut " + pieces);
+        if (!whole.equals(pieces)) throw new AssertionError("unsplit " + whole + ", split " + pieces);
     }
 
     private static Outcome outcome(byte[] stream, int pieceBytes) {

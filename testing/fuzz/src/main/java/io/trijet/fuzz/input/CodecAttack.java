@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Fuzzes one kind of message. What is decoded is encoded, and those bytes must be decoded and encoded to themselves.
+/// Fuzzes one kind of message. A decoded message is encoded, and decoding and encoding those bytes must reproduce them.
 public record CodecAttack<T>(
         Function<MemorySegment, Optional<T>> decode, Function<T, MemorySegment> encode, List<T> examples)
         implements FuzzTarget {

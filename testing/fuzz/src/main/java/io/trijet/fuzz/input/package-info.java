@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The contract of a fuzz target (`FuzzTarget`), and the requests that mutation begins with.
-/// Imported by every target, so it imports none.
+/// The contract of a fuzz target (`FuzzTarget`), and the seed requests for mutation. Every target imports this package,
+/// so it imports none of them.
 @NullMarked
 package io.trijet.fuzz.input;
 

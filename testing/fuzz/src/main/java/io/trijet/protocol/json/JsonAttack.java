@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Fuzzes JSON. What is decoded is encoded and decoded again, and must be equal; the first members are read
-/// with every typed method.
+/// Fuzzes JSON. A decoded value must survive an encode and decode round trip unchanged; the first members are read with
+/// every typed accessor.
 public final class JsonAttack implements FuzzTarget {
     private static final int FEW = 4;
 
@@ -25,7 +25,7 @@ public final class JsonAttack implements FuzzTarget {
         var written = Json.writeBytes(value);
         var again = Json.read(written);
         boolean isSame = again.equals(value) || Json.writeBytes(again).mismatch(written) < 0;
-        if (!isSame) throw new AssertionError("read " + value + ", wrote it, and read " + again);
+        if (!isSame) throw new AssertionError("decoded " + value + ", but the round trip gave " + again);
         if (value instanceof JsonObject object) askAll(object);
     }
 
@@ -46,9 +46,9 @@ public final class JsonAttack implements FuzzTarget {
 
     private static void ask(Supplier<Object> question) {
         try {
-            if (question.get() == null) throw new AssertionError("null for an answer");
+            if (question.get() == null) throw new AssertionError("an accessor returned null");
         } catch (MalformedJsonException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

@@ -25,7 +25,7 @@ public final class BatchAttack implements FuzzTarget {
             boolean isSame = again.get(i).flag() == parts.get(i).flag()
                     && again.get(i).body().mismatch(parts.get(i).body()) < 0
                     && again.get(i).properties().equals(parts.get(i).properties());
-            if (!isSame) throw new AssertionError("part " + i + " is another: " + again.get(i));
+            if (!isSame) throw new AssertionError("part " + i + " differs: " + again.get(i));
         }
     }
 

@@ -9,14 +9,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/// Fuzzes consecutive stored messages. What is decoded is encoded and decoded again, and must be equal.
+/// Fuzzes consecutive stored messages. A decoded message must survive an encode and decode round trip unchanged.
 public final class MessageAttack implements FuzzTarget {
     @Override
     public void attack(byte[] input) {
         try {
             for (var message : MessageCodec.decodeAll(MemorySegment.ofArray(input))) check(message);
         } catch (MalformedMessageException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 
@@ -41,7 +41,7 @@ public final class MessageAttack implements FuzzTarget {
                 && Arrays.equals(
                         again.body().toArray(ValueLayout.JAVA_BYTE),
                         message.body().toArray(ValueLayout.JAVA_BYTE));
-        if (!isSame) throw new AssertionError("read " + message + ", wrote it, and read " + again);
+        if (!isSame) throw new AssertionError("decoded " + message + ", but the round trip gave " + again);
     }
 
     @Override

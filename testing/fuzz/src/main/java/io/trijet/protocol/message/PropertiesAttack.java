@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
-/// Fuzzes message properties: each one that is listed must be found by name, and a property that is set must
-/// be there afterwards, once.
+/// Fuzzes message properties: each listed property must be found by name, and a property that is set must be present
+/// exactly once afterwards.
 public final class PropertiesAttack implements FuzzTarget {
     private static final int FEW = 64;
 
@@ -22,7 +22,7 @@ public final class PropertiesAttack implements FuzzTarget {
             boolean isAscii = pair.getKey().chars().allMatch(c -> c < 0x80);
             if (!isAscii || looked++ == FEW) continue;
             if (!properties.get(pair.getKey()).equals(Optional.of(pair.getValue())))
-                throw new AssertionError(pair + " is seen but not found");
+                throw new AssertionError(pair + " is listed but not found by name");
         }
         var changed = properties
                 .edit()
@@ -34,7 +34,7 @@ public final class PropertiesAttack implements FuzzTarget {
             throw new AssertionError("not changed: " + changed);
         if (!properties.plus(changed).get("TAGS").equals(Optional.of("x")))
             throw new AssertionError("not added: " + changed);
-        if (properties.containsAny("TAGS", "KEYS") && input.length < 4) throw new AssertionError("found in nothing");
+        if (properties.containsAny("TAGS", "KEYS") && input.length < 4) throw new AssertionError("found a property in an input too short to hold it");
         properties.tagHash();
     }
 

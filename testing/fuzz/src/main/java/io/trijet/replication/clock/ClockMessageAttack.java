@@ -7,8 +7,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// Fuzzes what members tell each other of their clocks. What is decoded is encoded and decoded again, and must be
-/// equal.
+/// Fuzzes the clock messages between members. A decoded message must survive an encode and decode round trip unchanged.
 public final class ClockMessageAttack implements FuzzTarget {
     @Override
     public void attack(byte[] input) {

@@ -7,7 +7,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.List;
 import java.util.Optional;
 
-/// Fuzzes heartbeats between nodes. What is decoded is encoded and decoded again, and must be equal.
+/// Fuzzes heartbeats between nodes. A decoded message must survive an encode and decode round trip unchanged.
 public final class NodeHeartbeatAttack implements FuzzTarget {
     @Override
     public void attack(byte[] input) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Fuzzes replication messages. What is decoded is encoded again, and must give the same bytes.
+/// Fuzzes replication messages. Encoding a decoded message must reproduce the same bytes.
 public final class MemberMessageAttack implements FuzzTarget {
     private static final LogPoint POINT = new LogPoint(1024, 4096, 0x1234);
 
@@ -35,9 +35,9 @@ public final class MemberMessageAttack implements FuzzTarget {
             var second = new BigEndianReader(MemorySegment.ofArray(again));
             var third = MemberCodec.decode(MemberCodec.header(second), second);
             if (!Arrays.equals(again, written(header.sender(), header.fingerprint(), third)))
-                throw new AssertionError("read " + message + ", wrote it, and read " + third);
+                throw new AssertionError("decoded " + message + ", but the round trip gave " + third);
         } catch (MalformedMemberMessageException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

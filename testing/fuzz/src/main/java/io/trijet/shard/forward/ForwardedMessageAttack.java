@@ -8,8 +8,8 @@ import java.lang.foreign.ValueLayout;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Fuzzes messages between members about forwarded requests. What is decoded is encoded and decoded again, and
-/// must be equal.
+/// Fuzzes the messages that forward requests between members. A decoded message must survive an encode and decode round
+/// trip unchanged.
 public final class ForwardedMessageAttack implements FuzzTarget {
     @Override
     public void attack(byte[] input) {
@@ -18,7 +18,7 @@ public final class ForwardedMessageAttack implements FuzzTarget {
         var head = envelope.get().head();
         var again = ForwardedMessage.decode(MemorySegment.ofArray(joined(envelope.get())));
         if (again.isEmpty() || again.get().head().mismatch(head) >= 0)
-            throw new AssertionError("read " + envelope + ", wrote it, and read " + again);
+            throw new AssertionError("decoded " + envelope + ", but the round trip gave " + again);
     }
 
     private static byte[] joined(ForwardedMessage envelope) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Fuzzes snapshots of the broker state, as in a checkpoint or from another member. What is restored is
+/// Fuzzes snapshots of the broker state, as found in a checkpoint or received from another member. A restored state is
 /// captured and restored again, and must be equal.
 public final class StateAttack implements FuzzTarget {
     @Override
@@ -21,9 +21,9 @@ public final class StateAttack implements FuzzTarget {
             var snapshot = StateSnapshot.restore(MemorySegment.ofArray(input));
             var again = bytes(snapshot);
             var second = bytes(StateSnapshot.restore(MemorySegment.ofArray(again)));
-            if (!Arrays.equals(again, second)) throw new AssertionError("captured twice, and differs");
+            if (!Arrays.equals(again, second)) throw new AssertionError("two captures of the same state differ");
         } catch (UnknownStateException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Fuzzes state changes, as they are in the log. What is decoded is encoded and decoded again, must be equal,
-/// and is applied.
+/// Fuzzes state changes as they are stored in the log. A decoded change must survive an encode and decode round trip
+/// unchanged, and is then applied.
 public final class StateChangeAttack implements FuzzTarget {
     @Override
     public void attack(byte[] input) {
         try {
             var change = StateChangeCodec.decode(MemorySegment.ofArray(input));
             var again = StateChangeCodec.decode(MemorySegment.ofArray(StateChangeCodec.encode(change)));
-            if (!again.equals(change)) throw new AssertionError("read " + change + ", wrote it, and read " + again);
+            if (!again.equals(change)) throw new AssertionError("decoded " + change + ", but the round trip gave " + again);
             new BrokerState().after(change);
         } catch (UnknownStateException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

@@ -54,7 +54,7 @@ public final class CheckpointsAttack implements FuzzTarget {
                     position <= 30 && Arrays.equals(found.get().state().toArray(ValueLayout.JAVA_BYTE), expected);
             if (!isSound) throw new AssertionError("a checkpoint that was never written: " + found);
         } catch (IOException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

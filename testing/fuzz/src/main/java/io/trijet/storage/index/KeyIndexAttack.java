@@ -48,11 +48,11 @@ public final class KeyIndexAttack implements FuzzTarget {
             for (int key = 0; key < 7; key++) {
                 for (var hit : keys.query("topic#" + key, 100, 0, Long.MAX_VALUE)) {
                     boolean isRight = hit.record() % 100 == 0 && hit.record() / 100 % 7 == key;
-                    if (!isRepaired && !isRight) throw new AssertionError("key " + key + " leads to " + hit);
+                    if (!isRepaired && !isRight) throw new AssertionError("key " + key + " resolves to " + hit);
                 }
             }
         } catch (IOException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

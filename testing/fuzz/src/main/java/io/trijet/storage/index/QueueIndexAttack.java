@@ -12,9 +12,8 @@ import java.util.List;
 
 /// Fuzzes consume queues whose files were changed anywhere: they are opened and read.
 ///
-/// They must have fewer entries than before, or be refused with an `IOException`; the entries they have must
-/// be ones that were written. The first byte tells whether to correct the checksums: then any entry is
-/// allowed.
+/// They may have fewer entries than before, or fail with an `IOException`, but every entry must be one that was
+/// written. The first byte selects whether to correct the checksums, in which case any entry is allowed.
 public final class QueueIndexAttack implements FuzzTarget {
     private static final IndexConfig TINY = new IndexConfig(10, 1 << 20);
     private static final int MESSAGES = 45;
@@ -65,7 +64,7 @@ public final class QueueIndexAttack implements FuzzTarget {
             }
             for (var queue : queues.maxOffsets().keySet()) queues.get(queue, queues.minOffset(queue), MESSAGES);
         } catch (IOException e) {
-            if (e.getMessage() == null) throw new AssertionError("a refusal that does not say why", e);
+            if (e.getMessage() == null) throw new AssertionError("rejected without a message", e);
         }
     }
 

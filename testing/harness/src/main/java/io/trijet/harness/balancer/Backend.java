@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// One node as the built-in load balancer knows it: its health, its ports, and the connections to it. Any thread.
+/// One node behind the built-in load balancer: its health, its ports, and the connections to it. Thread-safe.
 final class Backend {
     private static final Duration ANSWERS_WITHIN = Duration.ofMillis(500);
     private static final int FAILURES_UNTIL_DOWN = 3;

@@ -27,8 +27,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// A TCP load balancer on loopback that behaves as HAProxy does with the configuration of `trijet balancer`, so that
-/// `./trijet up` has one address without anything to install. It learns the nodes' ports from them. Any thread.
+/// A TCP load balancer on loopback that behaves like HAProxy with the configuration from `trijet balancer`, so that
+/// `./trijet up` has a single address without installing anything. It queries the nodes for their ports. Thread-safe.
 public final class BuiltInBalancer implements AutoCloseable {
     private static final Logger LOG = System.getLogger(BuiltInBalancer.class.getName());
     private static final Duration CHECKS_EVERY = Duration.ofMillis(500);
@@ -76,7 +76,7 @@ public final class BuiltInBalancer implements AutoCloseable {
                 try {
                     work.run();
                 } catch (IOException e) {
-                    LOG.log(Level.DEBUG, "balancer: a socket has ended", e);
+                    LOG.log(Level.DEBUG, "balancer: socket closed", e);
                 } catch (InterruptedException _) {
                     // It is closed.
                 }

@@ -29,7 +29,7 @@ public record Haproxy(BackgroundCommand command) implements AutoCloseable {
         try {
             for (var node : plan.nodes()) targets.add(address.targetsOf(node, http));
         } catch (NodeApiClient.Refused e) {
-            throw new IOException("a node does not tell its ports: " + e.getMessage(), e);
+            throw new IOException("a node did not report its ports: " + e.getMessage(), e);
         }
         return start(
                 new HaproxyConfig(targets, NodePlan.HOST, Optional.empty()).text(),
@@ -47,7 +47,7 @@ public record Haproxy(BackgroundCommand command) implements AutoCloseable {
         if (Polling.until(LISTENS_WITHIN, Duration.ofMillis(50), () -> !command.isAlive() || listens(ready))
                 && command.isAlive()) return new Haproxy(command);
         command.end();
-        throw new IOException("HAProxy does not start: " + Files.readString(log));
+        throw new IOException("HAProxy failed to start: " + Files.readString(log));
     }
 
     private static boolean listens(Address address) {

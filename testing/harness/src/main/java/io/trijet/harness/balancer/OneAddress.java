@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The ports on loopback at which a load balancer stands in front of a cluster on this machine.
+/// The loopback ports of the load balancer in front of a cluster on this machine.
 ///
-/// `brokers` are for the broker names; nodes assume further ones 100 above the last.
+/// `brokers` has one port per broker name; nodes assume that each further port is 100 above the last.
 public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
     private static final int MOST_BROKER_NAMES = 18;
 
@@ -43,9 +43,9 @@ public record OneAddress(int nameServer, int grpc, List<Integer> brokers) {
 
     /// Routes would send clients to whatever else listens there.
     public void requireFree() throws ClusterException {
-        FreePorts.requireFree(nameServer, "the load balancer (--no-balancer does without)");
-        FreePorts.requireFree(grpc, "the load balancer (--no-balancer does without)");
-        FreePorts.requireFree(brokers.getFirst(), "the load balancer (--no-balancer does without)");
+        FreePorts.requireFree(nameServer, "the load balancer (--no-balancer disables it)");
+        FreePorts.requireFree(grpc, "the load balancer (--no-balancer disables it)");
+        FreePorts.requireFree(brokers.getFirst(), "the load balancer (--no-balancer disables it)");
     }
 
     public String namesrvAddress() {

@@ -4,7 +4,7 @@ package io.trijet.harness.balancer;
 import java.io.IOException;
 import java.net.Socket;
 
-/// A client's connection and the one to a node that it is passed on to.
+/// A client connection and the node connection that it is forwarded to.
 record SocketPair(Socket client, Socket node) {
     private static final int PIECE_BYTES = 16 * 1024;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Load balancers that give a cluster on this machine one address: a small one of our own, and HAProxy.
+/// Load balancers that give a cluster on this machine a single address: a small built-in one, and HAProxy.
 @NullMarked
 package io.trijet.harness.balancer;
 

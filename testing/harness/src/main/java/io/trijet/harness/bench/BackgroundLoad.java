@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Load that a cluster bears while it is measured.
+/// Additional load on a cluster while it is measured.
 interface BackgroundLoad extends AutoCloseable {
     /// Before anything is measured: what has to be there.
     default void prepare() throws Failure, InterruptedException {}
@@ -55,8 +55,7 @@ interface BackgroundLoad extends AutoCloseable {
 
         @Override
         public String told() {
-            return open.stream().filter(SilentConnection::stands).count() + " of " + count
-                    + " idle connections were still there at the end";
+            return open.stream().filter(SilentConnection::stands).count() + " of " + count + " idle connections were still open at the end";
         }
 
         @Override
@@ -148,8 +147,7 @@ interface BackgroundLoad extends AutoCloseable {
 
         @Override
         public String told() {
-            return asked + " questions were asked whose answers nobody read; the brokers closed " + cut
-                    + " connections";
+            return asked + " requests were sent without reading the responses; the brokers closed " + cut + " connections";
         }
 
         @Override

@@ -15,18 +15,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The option for further load on a cluster, as a person types it: `waiting=5000`.
+/// The option for background load on a cluster, as typed on the command line: `waiting=5000`.
 record BackgroundLoadOption(Kind kind, long amount) {
     enum Kind {
-        IDLE("connections that say nothing", 60_000),
-        SLOW("connections that ask for messages and do not read them", 60_000),
-        WAITING("consumers that wait for a message that never comes", 60_000),
-        BACKLOG("MiB of messages that consumers read meanwhile, from the first", 1 << 20),
-        REPLICA("MiB of log that a node with an empty disk copies meanwhile", 1 << 20),
-        RUNAWAY("sends that another user has under way all the time", 60_000),
+        IDLE("idle connections", 60_000),
+        SLOW("connections that request messages and do not read them", 60_000),
+        WAITING("consumers that wait for a message that never arrives", 60_000),
+        BACKLOG("MiB of backlog that consumers read concurrently, from the start", 1 << 20),
+        REPLICA("MiB of log that a node with an empty disk replicates concurrently", 1 << 20),
+        RUNAWAY("sends that another user constantly keeps in flight", 60_000),
         LIMITED(
-                "messages a second to each broker name as the quota of another user, who has " + RunawayUser.WINDOW
-                        + " sends under way all the time",
+                "messages per second per broker name as the quota of another user, who keeps " + RunawayUser.WINDOW + " sends in flight",
                 1 << 20);
 
         private final String meaning;
@@ -55,7 +54,7 @@ record BackgroundLoadOption(Kind kind, long amount) {
                 .filter(each -> each.word().equals(word))
                 .findFirst()
                 .orElseThrow(
-                        () -> new IllegalArgumentException("--beside does not know '" + word + "'; it knows " + KINDS));
+                        () -> new IllegalArgumentException("--beside: unknown kind '" + word + "'; the kinds are " + KINDS));
         return new BackgroundLoadOption(kind, amount(kind, equals < 0 ? "" : text.substring(equals + 1)));
     }
 
@@ -88,8 +87,8 @@ record BackgroundLoadOption(Kind kind, long amount) {
                 new NewReplica(
                         own.orElseThrow(() -> new Failure(
                                 ExitCode.USAGE,
-                                "only a node of our own loses its disk",
-                                "leave --namesrv and --peer away")),
+                                "only a node of a cluster that this command starts can be wiped",
+                                "omit --namesrv and --peer")),
                         new Backlog(admin, plan, amount),
                         amount);
             case RUNAWAY -> new RunawayUser(admin, plan.bodyBytes(), count, QuotaKind.UNLIMITED);

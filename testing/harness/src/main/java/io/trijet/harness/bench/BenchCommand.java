@@ -23,8 +23,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet bench`: how many messages a second, how fast, at what price. Exit code 1 unless every send is
-/// acknowledged.
+/// `trijet bench`: measures send throughput, latency and CPU cost. Exits with code 1 unless every send is acknowledged.
 public abstract class BenchCommand implements Callable<Integer> {
     @Mixin
     private BenchOptions own = new BenchOptions();
@@ -32,7 +31,7 @@ public abstract class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--namesrv",
             paramLabel = "HOST:PORT;...",
-            description = "measure the cluster behind these name servers instead")
+            description = "measure the existing cluster behind these name servers instead of starting one")
     private Optional<String> nameServers = Optional.empty();
 
     @Option(
@@ -48,29 +47,29 @@ public abstract class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--threads",
             paramLabel = "T",
-            description = "official client: threads that each wait for their answer (default: 128)")
+            description = "official client: number of threads that send synchronously (default: 128)")
     private Optional<Integer> threads = Optional.empty();
 
     @Option(
             names = "--window",
             paramLabel = "W",
-            description = "sends in flight; official client: sent asynchronously (default of the lean client: 128)")
+            description = "sends in flight; the official client then sends asynchronously (default for the lean" + " client: 128)")
     private Optional<Integer> window = Optional.empty();
 
-    @Option(names = "--batch", paramLabel = "B", description = "messages in one send (default: ${DEFAULT-VALUE})")
+    @Option(names = "--batch", paramLabel = "B", description = "messages per send (default: ${DEFAULT-VALUE})")
     private int batch = 1;
 
     @Option(
             names = "--rate",
             paramLabel = "R",
             description =
-                    "messages a second; latency then counts from when a send was due (default: as fast as it goes)")
+                    "messages per second; latency is then measured from each send's scheduled time (default:" + " unlimited)")
     private long rate;
 
     @Option(
             names = "--warmup",
             paramLabel = "N",
-            description = "messages sent before the measurement (default: a quarter)")
+            description = "warm-up messages sent before the measurement (default: a quarter of --messages)")
     private Optional<Long> warmup = Optional.empty();
 
     @Option(names = "--topic", paramLabel = "TOPIC", description = "default: ${DEFAULT-VALUE}")
@@ -80,24 +79,24 @@ public abstract class BenchCommand implements Callable<Integer> {
             names = "--beside",
             paramLabel = "WHAT=N",
             description = {
-                "measure twice, alone and beside one of these, and tell the ratios:",
-                "idle=N (connections), slow=N (connections that read no answer),",
-                "waiting=N (consumers), backlog=N (MiB that consumers read meanwhile),",
-                "replica=N (MiB of log that a new replica copies meanwhile),",
-                "runaway=N (sends that another user has under way all the time),",
-                "limited=N (the same, with a quota of N messages a second)"
+                "measure twice, alone and with one of these background loads, and report the ratios:",
+                "idle=N (connections), slow=N (connections that do not read responses),",
+                "waiting=N (consumers), backlog=N (MiB that consumers read concurrently),",
+                "replica=N (MiB of log that a new replica catches up on),",
+                "runaway=N (sends that another user keeps in flight),",
+                "limited=N (the same, with a quota of N messages per second)"
             })
     private Optional<String> beside = Optional.empty();
 
     @Option(
             names = "--topics",
             paramLabel = "N",
-            description = "topics that are sent to in turn: TOPIC-0, TOPIC-1, ... (default: ${DEFAULT-VALUE})")
+            description = "number of topics, used round-robin: TOPIC-0, TOPIC-1, ... (default: ${DEFAULT-VALUE})")
     private int topics = 1;
 
     @Option(
             names = "--delivered",
-            description = "a consumer waits at each queue: tell how long after its acknowledgement it had a message")
+            description = "run a consumer on each queue and report the latency from acknowledgement to delivery")
     private boolean delivered;
 
     @Mixin
@@ -137,7 +136,7 @@ public abstract class BenchCommand implements Callable<Integer> {
 
     private int compare(LoadPlan plan) throws Failure, InterruptedException {
         if (nameServers.isPresent())
-            throw new Failure(ExitCode.USAGE, "--compare starts clusters of its own", "leave --namesrv away");
+            throw new Failure(ExitCode.USAGE, "--compare starts its own clusters", "leave --namesrv away");
         if (own.isShaped()
                 || batch > 1
                 || rate > 0
@@ -148,9 +147,8 @@ public abstract class BenchCommand implements Callable<Integer> {
                 || own.security.isAsked())
             throw new Failure(
                     ExitCode.USAGE,
-                    "--compare takes each mode as it usually is, one message at a time and as fast as it goes",
-                    "leave --nodes, --groups, --batch, --rate, --topics, --delivered, --beside, --client grpc, --users and"
-                            + " --tls away");
+                    "--compare runs each mode with its defaults, without batching or a rate limit",
+                    "omit --nodes, --groups, --batch, --rate, --topics, --delivered, --beside, --client" + " grpc, --users and --tls");
         var speed = new SpeedPass.Wish(plan.messages(), own.size, plan.inFlight(), own.client == Client.LEAN);
         var peer = own.peer.rocketMqFor("--compare");
         var jars = peer.isPresent() ? Optional.of(PeerOption.jars(peer.get(), own.output)) : Optional.<Path>empty();
@@ -193,8 +191,8 @@ public abstract class BenchCommand implements Callable<Integer> {
         if (isBare && (OwnCredentials.areKnown() || ClientTls.isOn()))
             throw new Failure(
                     ExitCode.USAGE,
-                    "--client lean and --beside neither sign nor encrypt",
-                    "leave them away, or measure a cluster without users and TLS");
+                    "--client lean and --beside support neither authentication nor TLS",
+                    "omit them, or measure a cluster without users and TLS");
     }
 
     private int measureAlone(BenchRun run, LoadPlan plan) throws Failure, InterruptedException {
@@ -218,22 +216,22 @@ public abstract class BenchCommand implements Callable<Integer> {
     private LoadPlan plan() throws Failure {
         if (isKafka()) KafkaOptions.check(own.typed());
         if (threads.isPresent() && window.isPresent())
-            throw new Failure(ExitCode.USAGE, "--threads or --window, not both", BenchOptions.HINT);
+            throw new Failure(ExitCode.USAGE, "specify --threads or --window, not both", BenchOptions.HINT);
         if (delivered && topics > 1)
-            throw new Failure(ExitCode.USAGE, "--delivered follows one topic", "leave --topics away");
+            throw new Failure(ExitCode.USAGE, "--delivered supports only one topic", "leave --topics away");
         if (nameServers.isPresent() && (own.security.isAsked() || own.peer.isAsked()))
             throw new Failure(
                     ExitCode.USAGE,
-                    "--users, --tls and --peer are for a cluster that this command starts",
-                    "to a running one it goes as the user in TRIJET_CREDENTIALS, with TLS if TRIJET_TLS_TRUST is set");
+                    "--users, --tls and --peer apply only to a cluster that this command starts",
+                    "for an existing cluster, set the user in TRIJET_CREDENTIALS, and TRIJET_TLS_TRUST for" + " TLS");
         own.check();
         if (own.client == Client.GRPC && (batch > 1 || window.isPresent() || delivered || nameServers.isPresent()))
             throw new Failure(
                     ExitCode.USAGE,
-                    "clients of version 5 send one message at a time, and are measured on a cluster of this command's own",
-                    "leave --batch, --window, --delivered and --namesrv away");
+                    "version 5 clients send one message at a time, and can only be measured on a cluster" + " that this command starts",
+                    "omit --batch, --window, --delivered and --namesrv");
         if (threads.isPresent() && own.client == Client.LEAN)
-            throw new Failure(ExitCode.USAGE, "the lean client has a window, not threads", "--window " + threads.get());
+            throw new Failure(ExitCode.USAGE, "the lean client takes --window, not --threads", "--window " + threads.get());
         long count = messages.orElse(isComparing() ? MESSAGES_COMPARED : MESSAGES);
         int inFlight = threads.or(() -> window).orElse(IN_FLIGHT);
         return Failure.checked(

@@ -24,10 +24,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/// Options of both `bench` and `bench consume`: which cluster is started to be measured, ours in one of its modes or
-/// RocketMQ as it stands for that mode, what its messages are, and how all that is said.
+/// Options shared by `bench` and `bench consume`: the cluster to start (Trijet in one of its modes, or the equivalent
+/// RocketMQ setup), the messages, and the output format.
 final class BenchOptions {
-    static final String HINT = "./trijet bench --help explains them";
+    static final String HINT = "see ./trijet bench --help";
 
     @Mixin
     final Output output = new Output();
@@ -50,43 +50,43 @@ final class BenchOptions {
             description = "single, async, sync or raft (default: ${DEFAULT-VALUE})")
     private String mode = "sync";
 
-    @Option(names = "--nodes", paramLabel = "N", description = "nodes of the cluster (default: 1 in single, else 3)")
+    @Option(names = "--nodes", paramLabel = "N", description = "number of nodes (default: 1 in mode single, otherwise 3)")
     private Optional<Integer> nodes = Optional.empty();
 
     @Option(
             names = {"--broker-names", "--groups"},
             paramLabel = "N",
-            description = "broker names of the cluster, in raft (default: as up)")
+            description = "number of broker names, in mode raft (default: the same as trijet up)")
     private Optional<Integer> groups = Optional.empty();
 
     @Option(
             names = "--flush",
             paramLabel = "WHEN",
-            description = "sync: to the disk before the answer; async: after (default: sync)")
+            description = "sync: fsync before the response; async: after it (default: sync)")
     ClusterPlan.Flush flush = ClusterPlan.Flush.SYNC;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "where the cluster's directory is made (default: the system's temporary directory)")
+            description = "parent directory for the cluster's data (default: the system's temporary directory)")
     Path below = Path.of(System.getProperty("java.io.tmpdir"));
 
-    @Option(names = "--size", paramLabel = "BYTES", description = "of a body (default: ${DEFAULT-VALUE})")
+    @Option(names = "--size", paramLabel = "BYTES", description = "size of a message body (default: ${DEFAULT-VALUE})")
     int size = 1_024;
 
-    @Option(names = "--queues", paramLabel = "N", description = "queues of the topic (default: ${DEFAULT-VALUE})")
+    @Option(names = "--queues", paramLabel = "N", description = "number of queues in the topic (default: ${DEFAULT-VALUE})")
     int queues = 8;
 
     @Option(
             names = "--client",
             paramLabel = "CLIENT",
             description = {
-                "official; grpc: the official one of version 5, beside --peer rocketmq with its proxy (mode single);",
-                "or, to send, lean: our own, which costs little (default: official)"
+                "official: the remoting client; grpc: the official version 5 client, with --peer" + " rocketmq through its proxy (mode single);",
+                "lean: a low-overhead built-in client, for sending only (default: official)"
             })
     Client client = Client.OFFICIAL;
 
-    @Option(names = "--no-progress", description = "show no progress on standard error")
+    @Option(names = "--no-progress", description = "do not show progress on standard error")
     private boolean noProgress;
 
     /// Client that talks to the brokers: RocketMQ's official one, that of version 5, or our own.
@@ -130,22 +130,22 @@ final class BenchOptions {
     void check() throws Failure {
         if (security.isAsked() && peer.isAsked())
             throw new Failure(
-                    ExitCode.USAGE, "--users and --tls are for a cluster of this command's own", "leave --peer away");
+                    ExitCode.USAGE, "--users and --tls apply only to a Trijet cluster that this command starts", "leave --peer away");
         if (peer.isAsked() && isShaped())
             throw new Failure(
                     ExitCode.USAGE,
-                    "--peer starts the peer's cluster as it is in that mode",
-                    "leave --nodes and --broker-names away");
+                    "--peer starts the peer's cluster with a fixed layout for that mode",
+                    "omit --nodes and --broker-names");
         if (peer.isAsked() && client == Client.GRPC && ClusterMode.parse(mode) != ClusterMode.SINGLE)
             throw new Failure(
-                    ExitCode.USAGE, "RocketMQ's proxy has one broker inside it, as in mode single", "--mode single");
+                    ExitCode.USAGE, "RocketMQ's proxy embeds a single broker, which corresponds to mode single", "--mode single");
     }
 
     BenchTarget start(ClusterSecurity protection) throws Failure, InterruptedException {
         var shape = Failure.checked(this::shape, HINT);
         if (peer.rocketMqFor("this").isPresent()) {
             var jars = PeerOption.jars(PeerProduct.ROCKETMQ, output);
-            output.tell("starting Apache RocketMQ as in mode " + shape.mode().word() + " ...");
+            output.tell("starting Apache RocketMQ, equivalent to mode " + shape.mode().word() + " ...");
             return BenchTarget.of(
                     client == Client.GRPC
                             ? RocketMqCluster.startWithProxy(shape, below, jars)

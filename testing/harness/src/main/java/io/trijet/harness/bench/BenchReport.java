@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.HdrHistogram.Histogram;
 
-/// Every figure of one run, and what it was measured with. Immutable; as JSON it is the answer of `bench -o json`.
+/// The results and settings of one run. Immutable; its JSON is the output of `bench -o json`.
 public record BenchReport(
         String command,
         String target,
@@ -160,9 +160,7 @@ public record BenchReport(
 
     /// For people.
     String toText() {
-        var text = target + "\n" + client + " client, " + inFlight + " in flight, batch " + batch + ", " + sizeBytes
-                + " bytes, " + (topics == 1 ? "one topic" : topics + " topics") + ", after " + warmupMessages
-                + " messages of warm-up\n\n";
+        var text = target + "\n" + client + " client, " + inFlight + " in flight, batch " + batch + ", " + sizeBytes + " bytes, " + (topics == 1 ? "one topic" : topics + " topics") + ", after " + warmupMessages + " warm-up messages\n\n";
         text += String.format(
                 Locale.ROOT,
                 "%,.0f messages/s, %.1f MiB/s over %.1f s%n%n",
@@ -221,7 +219,7 @@ public record BenchReport(
                     .row(cells("beside", loaded))
                     .row("ratio", ratios.throughput(), "", ratios.p99(), ratios.brokerCpu(), "");
             text += told + "\n";
-            if (switches.isPresent()) text += "changes of leader beside it: " + switches.getAsLong() + "\n";
+            if (switches.isPresent()) text += "leader changes under background load: " + switches.getAsLong() + "\n";
             return text;
         }
 

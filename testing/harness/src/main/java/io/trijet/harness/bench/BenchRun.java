@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Runs a load against a target, first to warm up, then measured, and says what it came to.
+/// Runs a load against a target, first as a warm-up and then measured, and reports the result.
 record BenchRun(
         BenchTarget target,
         Load load,
@@ -44,8 +44,8 @@ record BenchRun(
         } catch (IOException e) {
             throw new Failure(
                     ExitCode.UNREACHABLE,
-                    what.describe() + " cannot be had: " + e.getMessage(),
-                    "raise the limit of open files for this shell and the nodes (ulimit -n), or ask for fewer",
+                    what.describe() + " cannot be set up: " + e.getMessage(),
+                    "raise the open file limit for this shell and the nodes (ulimit -n), or use a smaller" + " number",
                     e);
         }
         var loaded = measure(command);

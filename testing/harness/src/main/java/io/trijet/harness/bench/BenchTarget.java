@@ -19,12 +19,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/// The brokers under load. Closing it ends the cluster that was started for them.
+/// The brokers under load. Closing it stops the cluster if one was started for them.
 ///
-/// `nameServers`: as the official client wants them. `endpoints`: the same for clients of version 5; empty where no one
-/// listens for them. `brokers`: the process ids, by name, of those whose CPU time is
-/// measured. `description`: in words, for the report. `user`: as whom the load goes. `own`: empty for what is no
-/// cluster of our own.
+/// `nameServers`: in the official client's format. `endpoints`: the same for version 5 clients; empty if there is no
+/// gRPC listener. `brokers`: the ids, by name, of the processes whose CPU time is measured. `description`: text for the
+/// report. `user`: the user that sends the load. `own`: empty unless the harness started a Trijet cluster.
 record BenchTarget(
         String nameServers,
         String endpoints,
@@ -41,7 +40,7 @@ record BenchTarget(
         var brokers = new TreeMap<String, Long>();
         for (var node : cluster.plan().nodes())
             brokers.put(node.name(), cluster.process(node).pid());
-        var description = "node processes of its own, " + shape.describe() + ", flush "
+        var description = "temporary cluster, " + shape.describe() + ", flush "
                 + shape.flush().name().toLowerCase(Locale.ROOT) + security.describe() + onDisk(cluster.path());
         var names = cluster.plan().namesrvAddresses();
         try {
@@ -100,7 +99,7 @@ record BenchTarget(
     GrpcAccess grpc() throws Failure {
         if (endpoints.isEmpty())
             throw new Failure(
-                    ExitCode.USAGE, "nobody listens for clients of version 5 here", "leave --client grpc away");
+                    ExitCode.USAGE, "this cluster has no listener for version 5 clients", "omit --client grpc");
         return new GrpcAccess(endpoints, user.credentials());
     }
 

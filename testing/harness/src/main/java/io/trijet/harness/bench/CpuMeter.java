@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Processor time that the brokers and this process have taken since the meter was started.
+/// Measures the CPU time that the brokers and this process have used since the meter was started.
 final class CpuMeter {
     private static final long OWN_PID = ProcessHandle.current().pid();
 

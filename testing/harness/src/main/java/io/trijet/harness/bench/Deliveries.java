@@ -15,9 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/// Times from a message's acknowledgement to its delivery: one waits at the end of each queue.
+/// Measures the latency from a message's acknowledgement to its delivery, with one consumer waiting at the end of each
+/// queue.
 ///
-/// What was acknowledged and what was delivered meet by queue and offset, whichever comes first. Any thread.
+/// Acknowledgements and deliveries are matched by queue and offset, in whichever order they arrive. Thread-safe.
 final class Deliveries implements AutoCloseable {
     /// For what was acknowledged last.
     private static final Duration ARRIVES_WITHIN = Duration.ofSeconds(5);
@@ -45,7 +46,7 @@ final class Deliveries implements AutoCloseable {
         } catch (IOException e) {
             deliveries.close();
             throw new Failure(
-                    ExitCode.UNREACHABLE, "a consumer cannot wait: " + e.getMessage(), "look at ./trijet status", e);
+                    ExitCode.UNREACHABLE, "a consumer cannot start polling: " + e.getMessage(), "check ./trijet status", e);
         }
     }
 
@@ -57,7 +58,7 @@ final class Deliveries implements AutoCloseable {
                 .add("queueId", pull.queue())
                 .build();
         var end = client.ask(RequestCode.GET_MAX_OFFSET, question).fields().get("offset");
-        if (end == null) throw new IOException(leader + " does not say where queue " + pull.queue() + " ends");
+        if (end == null) throw new IOException(leader + " did not return the end offset of queue " + pull.queue());
         var place = new Place(pull.brokerName(), pull.queue());
         consumers.start(client, pull, Long.parseLong(end), Pull.PATIENCE, (answer, offset) -> {
             long next = Pull.next(answer, offset);
@@ -89,7 +90,7 @@ final class Deliveries implements AutoCloseable {
         Polling.until(ARRIVES_WITHIN, POLL, () -> underWay() == 0);
         var errors = consumers.errors();
         if (!errors.isEmpty())
-            throw new Failure(ExitCode.TRY_AGAIN, "a consumer ended: " + errors.getFirst(), "look at ./trijet status");
+            throw new Failure(ExitCode.TRY_AGAIN, "a consumer ended: " + errors.getFirst(), "check ./trijet status");
         return micros.getIntervalHistogram();
     }
 

@@ -3,8 +3,8 @@ package io.trijet.harness.bench;
 
 import io.trijet.tools.exit.Failure;
 
-/// Consumer group that reads a topic from its first message: one official push consumer with its default settings,
-/// which holds back its first messages until a gate is open, and notes which it was given.
+/// A consumer group that reads a topic from its first message, using one official push consumer with default settings.
+/// It holds back its first messages until a gate opens, and records which messages it received.
 interface GroupReader extends AutoCloseable {
     void start(BenchTarget target) throws Failure;
 

@@ -9,8 +9,7 @@ import org.apache.rocketmq.client.apis.ClientException;
 import org.apache.rocketmq.client.apis.message.Message;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
-/// One official producer of version 5, shared by threads that each wait for their answer. It sends one message at a
-/// time.
+/// One official version 5 producer, shared by threads that send synchronously, one message at a time.
 record GrpcLoad(Producer producer) implements Load {
     static GrpcLoad start(BenchTarget target, LoadPlan plan) throws Failure {
         return new GrpcLoad(target.grpc().producer(plan.topicOf(0)));

@@ -14,8 +14,8 @@ import org.apache.rocketmq.client.apis.message.MessageId;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.jspecify.annotations.Nullable;
 
-/// A consumer group with one official push consumer of version 5. Brokers decide what it gets, so that it is ready
-/// with its first message.
+/// A consumer group with one official version 5 push consumer. The brokers assign its messages, so it is ready once it
+/// has received the first.
 final class GrpcReader implements GroupReader {
     private final String group;
     private final String topic;

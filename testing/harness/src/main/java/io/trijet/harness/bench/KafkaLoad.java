@@ -13,8 +13,8 @@ import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
-/// Kafka's official producer, shared by threads that each wait for the answers to what they sent: to one message, or to
-/// all of a batch, which the producer puts together in its own way.
+/// Kafka's official producer, shared by threads that each wait for the responses to one message or to a whole batch.
+/// The producer does its own batching.
 record KafkaLoad(KafkaClient producer) implements Load {
     /// Waits until the nodes have made the topic.
     static KafkaLoad start(KafkaCluster cluster, Path jars, String topic, int partitions) throws Failure {

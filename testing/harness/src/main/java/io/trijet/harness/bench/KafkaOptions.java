@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/// Options of `bench` that have a meaning for Kafka.
-/// All others are refused, so that nobody takes a figure for what it is not.
+/// The options of `bench` that apply to Kafka. All others are rejected, so that a result is not mistaken for one with
+/// that option.
 final class KafkaOptions {
     private static final Set<String> ABOUT_THE_LOAD = new TreeSet<>(
             Set.of("--messages", "--size", "--threads", "--batch", "--rate", "--warmup", "--queues", "--topic"));
@@ -29,8 +29,7 @@ final class KafkaOptions {
         return new Failure(
                 ExitCode.USAGE,
                 option.longestName()
-                        + " has no meaning for Kafka: it has one mode, and its official producer is used by"
-                        + " threads that each wait for their answers",
-                "--peer kafka goes with " + String.join(", ", ABOUT_THE_LOAD));
+                        + " does not apply to Kafka: it has one mode, and its official producer is used by threads" + " that send synchronously",
+                "--peer kafka supports " + String.join(", ", ABOUT_THE_LOAD));
     }
 }

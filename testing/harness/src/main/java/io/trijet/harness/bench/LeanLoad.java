@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/// A minimal client of our own: one connection to each leader, a window of sends in flight, many requests in one
-/// write. When a connection breaks it asks for the leader again and goes on; what was in flight is unknown.
+/// A minimal built-in client: one connection to each leader, a window of sends in flight, and many requests per write.
+/// When a connection breaks, it looks up the leader again and continues; the outcome of the sends in flight is unknown.
 final class LeanLoad implements Load {
     private static final Duration GIVES_UP_AFTER = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -97,7 +97,7 @@ final class LeanLoad implements Load {
             }
         }
         if (leaders.isEmpty())
-            throw new Failure(ExitCode.TRY_AGAIN, "nobody leads a queue of topic " + topic, "look at ./trijet status");
+            throw new Failure(ExitCode.TRY_AGAIN, "no leader for any queue of topic " + topic, "check ./trijet status");
         return leaders;
     }
 

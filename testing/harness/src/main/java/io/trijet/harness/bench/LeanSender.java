@@ -20,10 +20,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
-/// One connection with a window of sends in flight: the calling thread writes, another reads the answers.
+/// One connection with a window of sends in flight: the calling thread writes requests, and another thread reads
+/// responses.
 ///
-/// A send in flight has a slot, which is its opaque. The writer owns the slots it took, the reader those it was
-/// answered; they pass them on through the ring, in the order of the semaphore's permits.
+/// Each send in flight has a slot, whose number is its opaque. The writer owns the slots that it has taken, the reader
+/// those that have a response. Slots are passed on through the ring, in the order of the semaphore's permits.
 final class LeanSender {
     private static final int BUFFER_BYTES = 1 << 18;
     private static final int CONNECT_MILLIS = 3_000;
@@ -187,7 +188,7 @@ final class LeanSender {
     private void answered(Frame frame) throws MalformedFrameException {
         int slot = frame.opaque();
         if (slot < 0 || slot >= window || sentNanos[slot] == 0)
-            throw new MalformedFrameException("an answer to a request that was not sent: opaque " + slot);
+            throw new MalformedFrameException("response to a request that was not sent: opaque " + slot);
         long nanos = System.nanoTime() - sentNanos[slot];
         sentNanos[slot] = 0;
         var outcome = AckStatus.ofCode(frame.code());
@@ -204,7 +205,7 @@ final class LeanSender {
         try {
             return Long.parseLong(String.valueOf(frame.fields().get(field)));
         } catch (NumberFormatException e) {
-            throw new MalformedFrameException("an answer to a send without " + field);
+            throw new MalformedFrameException("send response without " + field);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.trijet.harness.bench;
 
 import io.trijet.tools.exit.Failure;
 
-/// A way to send. Blocks until every message of the plan has an outcome.
+/// A way to send messages. Blocks until every message of the plan has an outcome.
 interface Load extends AutoCloseable {
     void run(LoadPlan plan, Tally tally) throws Failure, InterruptedException;
 

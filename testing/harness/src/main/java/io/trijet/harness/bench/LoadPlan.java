@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-/// Plan of a load: `messages` of `bodyBytes` to `topic`, or to `topics` of them in turn, `batch` at a time, `inFlight`
-/// sends at once, at most `perSecond` messages a second (0: as fast as it goes).
+/// The parameters of a load: `messages` of `bodyBytes` each to `topic`, or round-robin to `topics` topics, in batches
+/// of `batch`, with `inFlight` concurrent sends, and at most `perSecond` messages per second (0: unlimited).
 record LoadPlan(String topic, int topics, long messages, int bodyBytes, int batch, int inFlight, long perSecond) {
     LoadPlan {
         if (topics < 1 || topics > 20_000)

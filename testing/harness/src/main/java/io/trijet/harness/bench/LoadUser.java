@@ -20,8 +20,8 @@ import org.apache.rocketmq.acl.common.SessionCredentials;
 import org.apache.rocketmq.remoting.RPCHook;
 import org.jspecify.annotations.Nullable;
 
-/// User as whom the load of a benchmark goes: a normal one with policies, as applications are. A super user's
-/// requests cost less, because nothing about them needs to be looked up. Empty: the user of this process.
+/// The user that sends a benchmark's load: an ordinary user with policies, like an application's. A super user's
+/// requests are cheaper, because they need no policy lookup. Empty: the user of this process.
 record LoadUser(Optional<Credentials> user) {
     static final LoadUser ITSELF = new LoadUser(Optional.empty());
 

@@ -8,7 +8,7 @@ import io.trijet.tools.exit.Failure;
 import java.time.Duration;
 import java.util.Locale;
 
-/// A node that loses its disk, and copies the whole log while others send.
+/// Background load: a node loses its disk and replicates the whole log while producers send.
 final class NewReplica implements BackgroundLoad {
     private static final Duration LOOK = Duration.ofMillis(100);
 
@@ -20,7 +20,7 @@ final class NewReplica implements BackgroundLoad {
     private long beganNanos;
     private volatile long tookNanos;
 
-    /// `log` stores what there is to copy, so many `mebibytes`.
+    /// `log` stores the data to replicate, `mebibytes` in size.
     NewReplica(TemporaryCluster cluster, BackgroundLoad log, long mebibytes) {
         this.cluster = cluster;
         this.log = log;
@@ -31,7 +31,7 @@ final class NewReplica implements BackgroundLoad {
     @Override
     public void prepare() throws Failure, InterruptedException {
         if (cluster.plan().nodes().size() < 3)
-            throw new Failure(ExitCode.USAGE, "a cluster goes on without a node if it has three", "--mode raft");
+            throw new Failure(ExitCode.USAGE, "the cluster needs at least three nodes to keep running without one", "--mode raft");
         log.prepare();
     }
 
@@ -59,14 +59,14 @@ final class NewReplica implements BackgroundLoad {
         return isOver
                 ? String.format(
                         Locale.ROOT,
-                        "%s copied %d MiB in %.1f s after its start: %.0f MiB/s",
+                        "%s replicated %d MiB in %.1f s after its start: %.0f MiB/s",
                         node.name(),
                         mebibytes,
                         seconds,
                         mebibytes / seconds)
                 : String.format(
                         Locale.ROOT,
-                        "%s had not copied %d MiB after %.0f s: send more --messages",
+                        "%s had not replicated %d MiB after %.0f s: increase --messages",
                         node.name(),
                         mebibytes,
                         seconds);

@@ -15,7 +15,7 @@ import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
 
-/// The official client with its default settings: threads that each wait for their answer, or one thread and a window
+/// The official client with its default settings: either threads that send synchronously, or one thread with a window
 /// of asynchronous sends.
 record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load {
     static OfficialLoad start(BenchTarget target, boolean isAsync) throws Failure {

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 
-/// Shows how far something is that takes a while.
+/// Shows the progress of a long-running task.
 public interface Progress {
     /// Shows nothing.
     Progress NONE = (_, _, _) -> () -> {};

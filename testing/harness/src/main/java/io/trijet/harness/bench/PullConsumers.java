@@ -10,8 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// Consumers of one queue each, with a connection of their own, that pull again and again until this is closed. Any
-/// thread.
+/// Consumers that each pull one queue over their own connection, in a loop until this is closed. Thread-safe.
 final class PullConsumers implements AutoCloseable {
     private static final Duration ANSWERED_WITHIN = Pull.PATIENCE.plusSeconds(15);
 
@@ -19,7 +18,7 @@ final class PullConsumers implements AutoCloseable {
     private final ConcurrentLinkedQueue<String> errors = new ConcurrentLinkedQueue<>();
     private volatile boolean isClosed;
 
-    /// Hears each answer, and says from which offset the next pull goes on.
+    /// Receives each response, and returns the offset for the next pull.
     interface Listener {
         long next(Frame answer, long offset);
     }

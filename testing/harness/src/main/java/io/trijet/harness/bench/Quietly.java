@@ -4,7 +4,7 @@ package io.trijet.harness.bench;
 import java.io.Closeable;
 import java.io.IOException;
 
-/// Closes what is of no use any more.
+/// Closes resources that are no longer needed, ignoring errors.
 final class Quietly {
     private Quietly() {}
 

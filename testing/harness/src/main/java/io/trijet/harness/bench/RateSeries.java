@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/// Notes a counter four times a second while it is open, to draw its course.
+/// Samples a counter four times a second while it is open, for a chart.
 public final class RateSeries implements AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(250);
 

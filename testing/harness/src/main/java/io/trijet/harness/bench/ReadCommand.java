@@ -11,14 +11,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet bench consume`: how fast consumers read what is stored, and at what price.
+/// `trijet bench consume`: measures the throughput and CPU cost of consuming stored messages.
 @Command(
         name = "consume",
         mixinStandardHelpOptions = true,
         description = {
-            "Stores messages in a cluster of its own, then has consumer groups read all of them from the first, as fast"
-                    + " as it goes.",
-            "Exit code 0: each group was given every message, 1: not."
+            "Stores messages in a temporary cluster, then has consumer groups read all of them from" + " the start, as fast as possible.",
+            "Exit code 0 if every group received every message, otherwise 1."
         })
 public final class ReadCommand implements Callable<Integer> {
     private static final String TOPIC = "trijet-bench";
@@ -33,29 +32,29 @@ public final class ReadCommand implements Callable<Integer> {
     @Option(
             names = "--consumer-groups",
             paramLabel = "N",
-            description = "each with one official push consumer (default: ${DEFAULT-VALUE})")
+            description = "number of consumer groups, each with one official push consumer (default:" + " ${DEFAULT-VALUE})")
     private int groups = 1;
 
     @Option(
             names = "--messages",
             paramLabel = "N",
-            description = "that each group reads and that are measured (default: ${DEFAULT-VALUE})")
+            description = "measured messages per group (default: ${DEFAULT-VALUE})")
     private long messages = 300_000;
 
     @Option(
             names = "--warmup",
             paramLabel = "N",
-            description = "messages that each group reads before the measurement (default: a quarter)")
+            description = "warm-up messages that each group reads before the measurement (default: a quarter of" + " --messages)")
     private Optional<Long> warmup = Optional.empty();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
         if (own.isAgainstEarlierBuild()) return own.measureBothBuilds();
         long unmeasured = warmup.orElse(messages / 4);
-        var load = Failure.checked(() -> load(unmeasured), "./trijet bench consume --help explains them");
+        var load = Failure.checked(() -> load(unmeasured), "see ./trijet bench consume --help");
         own.check();
         if (own.client == Client.LEAN)
-            throw new Failure(ExitCode.USAGE, "the lean client only sends", "leave --client lean away");
+            throw new Failure(ExitCode.USAGE, "the lean client cannot consume", "omit --client lean");
         own.peer.rocketMqFor("bench consume");
         var progress = own.progress();
         try (var files = own.security.open(own.below);

@@ -5,8 +5,8 @@ import io.trijet.harness.rounds.Polling;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Count of the messages that all consumer groups of a run were given so far: those that a group had not had yet, and
-/// those that it was given again. Any thread.
+/// Counts the messages delivered so far to all consumer groups of a run: first deliveries and redeliveries.
+/// Thread-safe.
 final class ReadCount {
     private static final Duration POLL = Duration.ofMillis(1);
 

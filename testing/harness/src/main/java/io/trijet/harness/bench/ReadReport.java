@@ -4,10 +4,10 @@ package io.trijet.harness.bench;
 import io.trijet.protocol.text.TextTable;
 import java.util.Locale;
 
-/// Every figure of consumer groups that read the same messages, each all of them. Immutable; as JSON it is the answer
-/// of `bench consume -o json`.
+/// The results of consumer groups that each read the same set of messages. Immutable; its JSON is the output of `bench
+/// consume -o json`.
 ///
-/// Rates and CPU are over all groups, and only of the `measured` deliveries, which came after the warm-up.
+/// Rates and CPU time are totals over all groups, and cover only the `measured` deliveries after the warm-up.
 record ReadReport(
         String command,
         String target,
@@ -30,7 +30,7 @@ record ReadReport(
     String toText() {
         var text = String.format(
                 Locale.ROOT,
-                "%s%n%s read %,d messages of %d bytes from the first%n%n%,.0f messages/s, %.1f MiB/s over %.1f s, after %,d of warm-up%n%n",
+                "%s%n%s read %,d messages of %d bytes from the start%n%n%,.0f messages/s, %.1f MiB/s" + " over %.1f s, after %,d warm-up messages%n%n",
                 target,
                 consumerGroups == 1 ? "one " + client : consumerGroups + " groups of one " + client + " each",
                 messages,

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/// Lets consumer groups read what is stored, each all of it, and measures that.
+/// Measures consumer groups that each read all stored messages.
 ///
-/// No group is given a message before every group has its queues. The clock starts when they have read their warm-up,
-/// all together: what the consumers fetched while they waited, and what the JVMs compiled, lies before it.
+/// No group receives a message before every group has its queues assigned. The clock starts when the groups together
+/// have read the warm-up messages, which excludes prefetching during the wait and JIT compilation.
 final class ReadRun {
     private static final Duration ASSIGNED_WITHIN = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(20);
@@ -67,8 +67,8 @@ final class ReadRun {
         if (!Polling.until(ASSIGNED_WITHIN, POLL, () -> readers.stream().allMatch(GroupReader::isReady)))
             throw new Failure(
                     ExitCode.TRY_AGAIN,
-                    "after " + ASSIGNED_WITHIN.toSeconds() + " s not every consumer has its queues",
-                    "is the machine busy? try again");
+                    "some consumers have no queues assigned after " + ASSIGNED_WITHIN.toSeconds() + " s",
+                    "the machine may be overloaded; retry");
     }
 
     private ReadReport timed(String command) throws InterruptedException {

@@ -50,7 +50,7 @@ final class RemotingReader implements GroupReader {
         } catch (MQClientException | IllegalStateException e) {
             // The client throws the latter where a name server does not answer it.
             throw new Failure(
-                    ExitCode.UNREACHABLE, "a consumer does not start: " + e.getMessage(), "try again in a moment", e);
+                    ExitCode.UNREACHABLE, "a consumer failed to start: " + e.getMessage(), "try again in a moment", e);
         }
     }
 

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Another user, who sends to a topic of its own and never stops: always with as many sends under way, whatever it is
-/// answered.
+/// Background load from another user, who sends to a separate topic without pause and keeps the same number of sends in
+/// flight regardless of the responses.
 final class RunawayUser implements BackgroundLoad {
     /// Sends under way of one that has a quota.
     static final int WINDOW = 128;
@@ -71,7 +71,7 @@ final class RunawayUser implements BackgroundLoad {
         long stored = tally.count(AckStatus.ACKNOWLEDGED);
         var text = String.format(
                 Locale.ROOT,
-                "the other user stored %,.0f messages/s and was refused %,.0f/s",
+                "the other user had %,.0f messages/s stored and %,.0f/s rejected",
                 stored / seconds,
                 (tally.total() - stored) / seconds);
         return tally.firstError().isEmpty() ? text : text + ", first: " + tally.firstError();

@@ -15,8 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.stream.IntStream;
 
-/// A send request whose bytes are made once; only what differs from message to message is written anew. So the load
-/// costs the machine that it shares with the broker next to nothing.
+/// A send request that is encoded once; only the bytes that differ between messages are rewritten. The load generator
+/// therefore takes almost no CPU from the broker on the same machine.
 final class SendTemplate {
     private static final int OPAQUE = FrameCodec.PREFIX_BYTES + 5;
     private static final int ID_DIGITS = 32;

@@ -9,7 +9,7 @@ import io.trijet.tools.exit.Failure;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// One benchmark on a cluster of its own, which is gone afterwards.
+/// One benchmark run on a temporary cluster.
 public final class SpeedPass {
     private static final String TOPIC = "trijet-bench";
     private static final int QUEUES = 8;

@@ -11,7 +11,7 @@ import io.trijet.tools.wire.ClusterAdmin;
 import java.time.Duration;
 import java.util.Map;
 
-/// All messages of a topic that nothing is sent to any more: the offsets that each of its queues holds.
+/// All messages of a topic that no longer receives sends: the offset range of each of its queues.
 record StoredMessages(String topic, Map<MessageQueue, QueueRange> queues) {
     private static final Duration INDEXED_WITHIN = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(50);
@@ -31,14 +31,14 @@ record StoredMessages(String topic, Map<MessageQueue, QueueRange> queues) {
         if (acknowledged < plan.messages())
             throw new Failure(
                     ExitCode.TRY_AGAIN,
-                    "of " + plan.messages() + " messages only " + acknowledged + " were acknowledged: "
+                    "only " + acknowledged + " of " + plan.messages() + " messages were acknowledged: "
                             + tally.firstError(),
-                    "is the disk full, or the machine busy?");
+                    "check whether the disk is full or the machine is overloaded");
         // RocketMQ answers before it has indexed a message.
         boolean isIndexed = Polling.until(
                 INDEXED_WITHIN, POLL, () -> of(plan.topic(), admin).count() >= acknowledged);
         if (!isIndexed)
-            throw new Failure(ExitCode.TRY_AGAIN, "not all that was acknowledged is in a queue", "try again");
+            throw new Failure(ExitCode.TRY_AGAIN, "some acknowledged messages are not in any queue", "try again");
         return of(plan.topic(), admin);
     }
 

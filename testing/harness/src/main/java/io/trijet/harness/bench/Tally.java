@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/// Outcomes of the messages of one run, and the times that their sends took. Any thread.
+/// The outcomes and send latencies of the messages of one run. Thread-safe.
 final class Tally {
     private static final int SIGNIFICANT_DIGITS = 3;
     private static final long NANOS_PER_MICRO = 1_000;
@@ -26,7 +26,7 @@ final class Tally {
         this(Optional.empty());
     }
 
-    /// `deliveries` are told of what is acknowledged.
+    /// `deliveries` is notified of each acknowledgement.
     Tally(Optional<Deliveries> deliveries) {
         this.deliveries = deliveries;
         for (var outcome : AckStatus.values()) counts.put(outcome, new LongAdder());

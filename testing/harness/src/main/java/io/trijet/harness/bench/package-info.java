@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The benchmark. Start with `BenchCommand` (what was asked), `BenchTarget` (a cluster of its own,
-/// or a running one), `Load` (the official or the lean client), `Tally` (what came of each message)
-/// and `BenchReport` (every figure). It injects no fault.
+/// The benchmark. Start with `BenchCommand` (the options), `BenchTarget` (a temporary or an existing cluster), `Load`
+/// (the official or the lean client), `Tally` (the outcome of each message) and `BenchReport` (all results). It injects
+/// no faults.
 @NullMarked
 package io.trijet.harness.bench;
 

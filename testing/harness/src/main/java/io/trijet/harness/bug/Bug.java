@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.bug;
 
-/// The mistakes that can be shown. The texts are for people who see it for the first time.
+/// The bugs that can be demonstrated. The texts are written for newcomers.
 public enum Bug {
     SINGLE_POINT_OF_FAILURE(1),
     LOST_BEFORE_THE_FLUSH(2),
@@ -24,7 +24,7 @@ public enum Bug {
     /// From 1, as level 14 numbers them.
     public static Bug of(int number) {
         for (var bug : values()) if (bug.number == number) return bug;
-        throw new IllegalArgumentException("there are bugs 1 to " + values().length + ", not " + number);
+        throw new IllegalArgumentException("the bug number must be 1 to " + values().length + ", was " + number);
     }
 
     public int number() {
@@ -35,35 +35,35 @@ public enum Bug {
         return switch (this) {
             case SINGLE_POINT_OF_FAILURE ->
                 new Lesson(
-                        "one copy on one machine",
-                        "A single node has taken messages. It dies, and its disk with it. Who can still send, and what is left?",
+                        "single point of failure",
+                        "A single node has accepted messages. It fails and loses its disk. Can producers still" + " send, and which messages remain?",
                         "one node",
                         "three nodes that elect their leader",
-                        "A message counts only once a majority has it on disk: any one machine may vanish.",
+                        "A message is acknowledged only once a majority has it on disk, so any one machine may" + " fail.",
                         "consensus: Quorum, Leader; replication: RaftReplication",
                         "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, section 5");
             case LOST_BEFORE_THE_FLUSH ->
                 new Lesson(
                         "acknowledged from the page cache",
-                        "A node answers SEND_OK, and half a second later the power fails. Is what it acknowledged still there?",
-                        "one node, flush=async: it answers before the disk has it",
-                        "one node, flush=sync: it answers after fsync",
-                        "The answer waits for fsync, which many sends share (group commit).",
+                        "A node returns SEND_OK, and half a second later the power fails. Do the acknowledged" + " messages survive?",
+                        "one node, flush=async: it acknowledges before fsync",
+                        "one node, flush=sync: it acknowledges after fsync",
+                        "The acknowledgement waits for an fsync, which many sends share (group commit).",
                         "storage: CommitLog, PersistRounds",
                         "Pillai et al.: All File Systems Are Not Created Equal (OSDI 2014)");
             case NO_FAILURE_DETECTION ->
                 new Lesson(
                         "no failure detection",
-                        "The leader hangs for ten seconds: its connections stay open, nothing answers. What do producers see?",
-                        "master and slaves, mode sync: nobody replaces a hung master",
-                        "three groups, elected leaders, and a watchdog",
-                        "The others miss its heartbeats and elect another; the watchdog turns the hang into a death, which clients notice.",
+                        "The leader hangs for ten seconds: its connections stay open, but it does not respond." + " What do producers see?",
+                        "master and slaves, mode sync: a hung master is not replaced",
+                        "three broker names, elected leaders, and a watchdog",
+                        "The other nodes miss its heartbeats and elect a new leader; the watchdog turns the hang" + " into a crash, which clients notice.",
                         "replication: FailureDetector; watchdog: Watchdog",
                         "Huang et al.: Gray Failure, the Achilles' Heel of Cloud-Scale Systems (HotOS 2017)");
             case NO_AUTOMATIC_SWITCH ->
                 new Lesson(
                         "manual failover",
-                        "The master dies while producers send. How long until they can send again, if nobody is awake?",
+                        "The master crashes while producers are sending. How long until they can send again if" + " no operator is awake?",
                         "master and slaves, mode sync: an operator promotes one",
                         "three nodes that elect their leader",
                         "A majority elects a leader that has every committed message.",
@@ -72,10 +72,10 @@ public enum Bug {
             case SPLIT_BRAIN ->
                 new Lesson(
                         "two masters",
-                        "The leader is cut off from the others, but clients reach both sides. The operator promotes another. Who may write?",
+                        "The leader is partitioned from the other nodes, but clients reach both sides. The" + " operator promotes another node. Which side accepts writes?",
                         "master and slaves, mode async: both sides acknowledge",
                         "three nodes that elect their leader",
-                        "Without a majority nothing is acknowledged, so of two sides at most one writes.",
+                        "Nothing is acknowledged without a majority, so at most one side accepts writes.",
                         "consensus: Quorum, Leader; broker: AdmissionControl",
                         "Gilbert, Lynch: Brewer's Conjecture (2002)");
         };

@@ -4,12 +4,13 @@ package io.trijet.harness.bug;
 import io.trijet.protocol.text.TextTable;
 import org.jspecify.annotations.Nullable;
 
-/// Result of showing one bug. As JSON it is the last line of `GET /challenge/level14/bug`.
+/// The result of one bug demonstration. Its JSON is the last line of `GET /challenge/level14/bug`.
 public record BugResult(
         int bug, String title, String question, Side naive, Side fixed, String why, String code, String paper) {
 
-    /// Result of one side: of `acknowledged` messages so many are `lost`; `failedSends` were refused or not
-    /// answered. `outageMillis`: how long nobody was served; null: it was not the question. `remark`: what else.
+    /// The result of one variant. `lost` counts the `acknowledged` messages that are missing; `failedSends` were
+    /// rejected or got no response. `outageMillis` is the time without service, or null if it was not measured.
+    /// `remark` holds further observations.
     public record Side(
             String setting,
             long acknowledged,

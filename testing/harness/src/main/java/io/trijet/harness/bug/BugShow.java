@@ -21,9 +21,9 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 
-/// Demonstration of one bug: lets it happen, and lets the same failure happen where it does no harm.
+/// Demonstrates one bug: triggers it, then injects the same failure into a configuration that tolerates it.
 ///
-/// `listener` hears where the show is: `naive` or `fixed`, and what happens now.
+/// `listener` receives the progress: `naive` or `fixed`, and the current step.
 record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
     private static final String HUNG = "trijet-hang";
     private static final int MESSAGES = 2_000;
@@ -79,7 +79,7 @@ record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
         long outage = outageMillis(crash);
         if (!withItsDisk)
             return new Side(name, crash.acknowledged(), crash.proof().lost(), failed, outage, remark(crash));
-        listener.accept("disk", "and now its disk");
+        listener.accept("disk", "erasing its disk");
         var disk = new DiskLoss(trial).run(outcome.acknowledged());
         var remark = remark(crash) + "; then it lost its disk";
         return new Side(name, disk.acknowledged(), disk.lost(), failed, outage, remark);
@@ -92,8 +92,8 @@ record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
     }
 
     private static String remark(CrashPass.Result crash) {
-        if (crash.automatic()) return "switched by itself";
-        return "nothing happened for " + crash.handsOffMillis() / 1_000 + " s, then somebody " + crash.operatorDid();
+        if (crash.automatic()) return "failed over automatically";
+        return "nothing happened for " + crash.handsOffMillis() / 1_000 + " s, then an operator " + crash.operatorDid();
     }
 
     /// The first hold is also long enough for a watchdog to trust its nodes.
@@ -111,8 +111,8 @@ record BugShow(Bug bug, Path below, BiConsumer<String, String> listener) {
             long outage = traffic.gapMillis(fault.atNanos(), System.nanoTime());
             long failed = traffic.failedCount() - failedBefore;
             var remark = hung.isAlive()
-                    ? "it went on by itself after 10 s"
-                    : "the watchdog killed it, and it was started again";
+                    ? "it resumed after 10 s"
+                    : "the watchdog killed it, and it was restarted";
             trial.play("heal");
             traffic.stop();
             var sent = traffic.acknowledged();

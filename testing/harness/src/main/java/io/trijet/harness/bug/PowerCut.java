@@ -20,14 +20,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The power of a single node fails: kill -9, and what no fsync had made durable is zeroed in the log's files. A
-/// kill alone would lose nothing, because the operating system's cache outlives a process.
+/// Simulates a power failure of a single node: kill -9, then the log bytes that were not fsynced are zeroed. A kill
+/// alone would lose nothing, because the page cache outlives the process.
 record PowerCut(Trial trial, int messages) {
     private static final String TOPIC = "trijet-power-cut";
     private static final int QUEUES = 4;
     private static final Duration TAKES_WITHIN = Duration.ofSeconds(30);
     private static final Duration FORCED_WITHIN = Duration.ofSeconds(3);
-    /// Well before the next force of `flush=async`.
+    /// Well before the next fsync of `flush=async`.
     private static final Duration AFTER_A_FORCE = Duration.ofMillis(200);
     private static final int ATTEMPTS = 5;
     private static final Duration POLL = Duration.ofMillis(2);
@@ -49,17 +49,17 @@ record PowerCut(Trial trial, int messages) {
         } while (!sent.isCut());
         long discarded = discardFrom(node, sent.durable());
         var proof = trial.prove(TOPIC, acknowledged);
-        var remark = discarded + " bytes of the log were in no fsync";
+        var remark = discarded + " bytes of the log were not fsynced";
         return new Side(setting, acknowledged.size(), proof.lost(), failed, null, remark);
     }
 
-    /// With `flush=async` the power fails between two forces. Where the machine is too busy to hit that, not at
-    /// all, unless it `isLast`.
+    /// With `flush=async` the power fails between two fsyncs. If the machine is too busy to hit that window, the
+    /// power does not fail, unless `isLast` is set.
     private Sent send(NodePlan node, SendingApplication.Pace pace, boolean isLast)
             throws ClusterException, IOException, InterruptedException {
         try (var traffic = trial.send(TOPIC, pace)) {
             if (!traffic.awaitAcknowledged(messages, TAKES_WITHIN))
-                throw new IOException("nothing is acknowledged: " + traffic.firstError());
+                throw new IOException("no send was acknowledged: " + traffic.firstError());
             awaitForce(node);
             Thread.sleep(AFTER_A_FORCE);
             traffic.stop();
@@ -82,7 +82,7 @@ record PowerCut(Trial trial, int messages) {
         return trial.cluster().replication(node).stream()
                 .flatMap(account -> account.groups().stream())
                 .findFirst()
-                .orElseThrow(() -> new IOException(node.name() + " does not tell how far its log is durable"));
+                .orElseThrow(() -> new IOException(node.name() + " did not report the durable end of its log"));
     }
 
     /// Zeroes the log from `position` on, as pages that never reached the disk read afterwards. Returns how many

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// `trijet lab bug N`: five mistakes of a broker that does not expect failures, each shown on real processes,
-/// with the setting in which it happens and the one in which it does not.
+/// `trijet lab bug N`: five classic bugs of a broker that does not expect failures. Each is demonstrated on real
+/// processes, in a configuration in which it occurs and in one in which it does not.
 ///
-/// Start with `Bug` (what each is about) and `BugShow`, which runs both sides, each as a `Trial`; `PowerCut` is what
-/// no step can do. `BugResult` has the counts, made the same way on both sides.
+/// Start with `Bug` (the descriptions) and `BugShow`, which runs both variants, each as a `Trial`; `PowerCut` simulates
+/// a power failure, which no trial step can. `BugResult` has the counts, measured the same way for both variants.
 @NullMarked
 package io.trijet.harness.bug;
 

@@ -17,13 +17,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet bench capacity`: what a cluster costs that holds many topics and consumer groups.
+/// `trijet bench capacity`: measures the cost of many topics and consumer groups.
 @Command(
         name = "capacity",
         description = {
-            "Fills a cluster of its own (raft, three nodes) with topics, consumer groups and offsets, and measures"
-                    + " looks,",
-            "a new topic, changes of leader, restarts and a replaced node. Exit code 0: nobody lost the lead unasked."
+            "Fills a temporary cluster (raft, three nodes) with topics, consumer groups and offsets," + " and measures status queries, topic creation, leader changes, restarts and a node" + " replacement. Exit code 0 if there was no unplanned leader change."
         })
 public final class CapacityCommand implements Callable<Integer> {
     @Mixin
@@ -35,13 +33,13 @@ public final class CapacityCommand implements Callable<Integer> {
     @Option(
             names = "--consumer-groups",
             paramLabel = "N",
-            description = "each with an offset in every queue of a topic (default: ${DEFAULT-VALUE})")
+            description = "number of consumer groups, each with an offset in every queue of one topic (default:" + " ${DEFAULT-VALUE})")
     private int groups = 20_000;
 
     @Option(
             names = "--queues",
             paramLabel = "N",
-            description = "of a topic, on each of three brokers (default: ${DEFAULT-VALUE})")
+            description = "queues per topic on each of three broker names (default: ${DEFAULT-VALUE})")
     private int queues = 4;
 
     @Mixin
@@ -59,12 +57,12 @@ public final class CapacityCommand implements Callable<Integer> {
                     output.typed(),
                     String.format(
                             Locale.ROOT,
-                            "%,d topics and %,d consumer groups, %d queues a topic, %s",
+                            "%,d topics and %,d consumer groups, %d queues per topic, %s",
                             topics,
                             groups,
                             queues,
                             shape.describe()),
-                    Runtime.getRuntime().availableProcessors() + " processors, heap of a node "
+                    Runtime.getRuntime().availableProcessors() + " processors, heap per node "
                             + NodeCommand.ofThisProcess().heap(),
                     outcome.rows(),
                     outcome.changes());

@@ -5,9 +5,9 @@ import io.trijet.protocol.text.TextTable;
 import java.util.List;
 import java.util.Locale;
 
-/// Costs of a full cluster, row by row. Immutable.
+/// The measurements of a filled cluster, row by row. Immutable.
 ///
-/// `changes` counts the changes of leader before the first that was wanted.
+/// `changes` counts the leader changes before the first planned one.
 record CapacityReport(String command, String contents, String machine, List<Row> rows, long changes) {
     /// One action or measurement; `found` is its result.
     record Row(String what, String value, String found) {}
@@ -27,7 +27,6 @@ record CapacityReport(String command, String contents, String machine, List<Row>
     String toText() {
         var table = new TextTable("WHAT", "COST", "FOUND");
         for (var row : rows) table.row(row.what, row.value, row.found);
-        return command + "\n" + contents + "\n" + machine + "\n\n" + table
-                + "\nchanges of leader that nobody asked for: " + changes + "\n";
+        return command + "\n" + contents + "\n" + machine + "\n\n" + table + "\nunplanned leader changes: " + changes + "\n";
     }
 }

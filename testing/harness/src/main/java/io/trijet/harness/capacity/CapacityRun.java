@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Fills a cluster, and then does with it what operators, scrapers and accidents do. Owned by one thread.
+/// Fills a cluster, then measures operator actions, metrics scrapes and failures on it. Owned by one thread.
 final class CapacityRun {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration REST = Duration.ofSeconds(10);
@@ -40,7 +40,7 @@ final class CapacityRun {
     private final List<Row> rows = new ArrayList<>();
     private final ApiClient http = new ApiClient(false, PATIENCE, ApiAccess.of(Optional::empty));
 
-    /// `told` hears what is being done.
+    /// `told` receives progress messages.
     CapacityRun(TemporaryCluster cluster, Contents contents, ClusterAdmin admin, Consumer<String> told) {
         this.cluster = cluster;
         this.leaders = cluster.leaders();
@@ -157,11 +157,11 @@ final class CapacityRun {
                 .filter(node -> !node.equals(leader))
                 .findFirst()
                 .orElseThrow();
-        timed("hand over the lead", group, () -> {
+        timed("transfer leadership", group, () -> {
             try {
                 cluster.http().transfer(leader, group, next.name(), PATIENCE);
             } catch (IOException | NodeApiClient.Refused e) {
-                throw new Failure(ExitCode.NO, "the lead was not handed over: " + e.getMessage(), "", e);
+                throw new Failure(ExitCode.NO, "leadership transfer failed: " + e.getMessage(), "", e);
             }
             awaitLeader(group, leader);
         });
@@ -171,14 +171,14 @@ final class CapacityRun {
         var group = cluster.plan().firstGroup();
         var leader = leaders.of(group).map(Leaders.Leader::node).orElseThrow(CapacityRun::leaderless);
         cluster.process(leader).kill();
-        timed("another leads after a kill", group, () -> awaitLeader(group, leader));
+        timed("new leader after a kill", group, () -> awaitLeader(group, leader));
         timed("restart until in sync", leader.name(), cluster::bringBack);
         cluster.loseDisk(leader);
-        timed("a node with an empty disk until in sync", leader.name(), cluster::bringBack);
+        timed("rebuild an empty node until in sync", leader.name(), cluster::bringBack);
     }
 
     private static Failure leaderless() {
-        return new Failure(ExitCode.TRY_AGAIN, "nobody leads", "look at the nodes' logs");
+        return new Failure(ExitCode.TRY_AGAIN, "nobody leads", "check the nodes' logs");
     }
 
     private void awaitLeader(String group, NodePlan former) throws Failure, InterruptedException {

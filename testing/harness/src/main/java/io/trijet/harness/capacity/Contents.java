@@ -27,8 +27,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Contents of a full cluster: topics that have a message each, and consumer groups that have consumed all queues of
-/// one of them. Checked when built.
+/// The contents of a filled cluster: topics with one message each, and consumer groups that have each consumed all
+/// queues of one topic. Validated on construction.
 record Contents(int topics, int groups, int queues) {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -151,7 +151,7 @@ record Contents(int topics, int groups, int queues) {
         }
     }
 
-    /// Again while it is refused, as when a broker name changes its leader: to do it twice does no harm.
+    /// Retries while the request is rejected, for example during a leader change. The request is idempotent.
     private static void ask(RemotingClient client, int code, Fields fields, MemorySegment body)
             throws IOException, Failure, InterruptedException {
         var answer = Polling.ask(
@@ -160,6 +160,6 @@ record Contents(int topics, int groups, int queues) {
     }
 
     private static Failure unreachable(Address address, Exception why) {
-        return new Failure(ExitCode.UNREACHABLE, address + " did not answer: " + why.getMessage(), "", why);
+        return new Failure(ExitCode.UNREACHABLE, address + " did not respond: " + why.getMessage(), "", why);
     }
 }

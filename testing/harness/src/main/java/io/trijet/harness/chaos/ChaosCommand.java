@@ -32,19 +32,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet chaos`: breaks a cluster of its own in every way there is, and says what became of the promises.
+/// `trijet chaos`: injects faults of every kind into a temporary cluster, and reports whether the guarantees held.
 @Command(
         name = "chaos",
         header = "Inject faults into a cluster, and check its guarantees",
         description = {
-            "Starts a cluster of its own, lets official producers and consumers work on it, breaks things, heals them, reads",
-            "everything back from every replica, and judges it: lost, duplicated, reordered, gaps, offsets that went back,",
-            "replicas that differ, leaders per term, time without service. Beside ordinary messages there are orders in",
-            "transactions, which must end as decided, and reminders for later, which must come once and in time; a consumer",
-            "selects both by SQL92.",
-            "Some scenarios need root or a program; without it they are not run, which is said. A run whose fault did not",
-            "bite is void. Progress on standard error; the nodes' logs of each run in DIR/trijet-chaos-logs.",
-            "Exit code 0: all that was run passed; 1: not."
+            "Starts a temporary cluster, runs official producers and consumers against it, injects" + " and heals faults, reads all messages back from every replica, and checks for lost," + " duplicated and reordered messages, gaps, offsets that moved backwards, differing" + " replicas, leaders per term, and time without service. Besides ordinary messages, the" + " load has transactional orders, which must end as decided, and delayed reminders, which" + " must arrive once and on time; a consumer selects both with an SQL92 filter.",
+            "Some scenarios need root or an external program; without it they are skipped and" + " reported as not run. A run whose fault had no effect is void. Progress goes to" + " standard error, and the nodes' logs of each run to DIR/trijet-chaos-logs.",
+            "Exit code 0 if every executed run passed, otherwise 1."
         })
 public final class ChaosCommand implements Callable<Integer> {
     private static final long MOST_MINUTES = 24 * 60;
@@ -52,42 +47,42 @@ public final class ChaosCommand implements Callable<Integer> {
     @Mixin
     private Output output = new Output();
 
-    @Option(names = "--scenario", paramLabel = "NAME", description = "one of --list; may be repeated")
+    @Option(names = "--scenario", paramLabel = "NAME", description = "run this scenario (see --list); may be repeated")
     private List<String> names = List.of();
 
-    @Option(names = "--all", description = "every scenario that makes sense in the mode")
+    @Option(names = "--all", description = "run every scenario that applies to the mode")
     private boolean all;
 
-    @Option(names = "--random", description = "faults drawn from a seed, run after run, each on a new cluster")
+    @Option(names = "--random", description = "run random faults drawn from a seed, repeatedly, each run on a new cluster")
     private boolean random;
 
-    @Option(names = "--ci", description = "a little of everything in one run, in about a minute and a half")
+    @Option(names = "--ci", description = "run a sample of all faults in one run of about 90 seconds")
     private boolean ci;
 
-    @Option(names = "--in-turn", description = "one run of --minutes in which the nodes are killed in turn")
+    @Option(names = "--in-turn", description = "kill the nodes in rotation, in one run of --minutes")
     private boolean inTurn;
 
     @Option(
             names = "--list",
-            description = "what scenarios there are, what their faults do and need, and what is left out and why")
+            description = "list the scenarios, what their faults do and require, and what is not covered and why")
     private boolean list;
 
-    @Option(names = "--seed", paramLabel = "S", description = "of --random (default: drawn, and told)")
+    @Option(names = "--seed", paramLabel = "S", description = "seed for --random (default: chosen at random and printed)")
     private Optional<Long> seed = Optional.empty();
 
     @Option(
             names = "--minutes",
             paramLabel = "M",
             description = {
-                "of --random: begins no further run after that;",
-                "of --in-turn: kills no further node (default: ${DEFAULT-VALUE})"
+                "with --random: start no new run after this time;",
+                "with --in-turn: kill no more nodes after this time (default: ${DEFAULT-VALUE})"
             })
     private long minutes = 10;
 
     @Option(names = "--mode", paramLabel = "MODE", description = "raft, sync or async (default: raft)")
     private ClusterMode mode = ClusterMode.RAFT;
 
-    @Option(names = "--report", paramLabel = "FILE", description = "writes all runs as one HTML file with timelines")
+    @Option(names = "--report", paramLabel = "FILE", description = "write all runs to one HTML file with timelines")
     private Optional<Path> report = Optional.empty();
 
     @Mixin
@@ -120,15 +115,15 @@ public final class ChaosCommand implements Callable<Integer> {
         long wishes = List.of(!names.isEmpty(), all, random, inTurn, ci, list).stream()
                 .filter(wish -> wish)
                 .count();
-        if (wishes != 1) throw usage("one of --scenario, --all, --random, --in-turn, --ci and --list is needed");
-        if (mode == ClusterMode.SINGLE) throw usage("--mode is raft, sync or async");
+        if (wishes != 1) throw usage("specify exactly one of --scenario, --all, --random, --in-turn, --ci and --list");
+        if (mode == ClusterMode.SINGLE) throw usage("--mode must be raft, sync or async");
         if (minutes < 1 || minutes > MOST_MINUTES)
-            throw usage("--minutes is 1 to " + MOST_MINUTES + ", not " + minutes);
+            throw usage("--minutes must be 1 to " + MOST_MINUTES + ", was " + minutes);
         if (seed.isPresent() && !random) throw usage("--seed belongs to --random");
     }
 
     private static Failure usage(String what) {
-        return new Failure(ExitCode.USAGE, what, "./trijet chaos --help explains them");
+        return new Failure(ExitCode.USAGE, what, "see ./trijet chaos --help");
     }
 
     private List<Scenario> wanted() throws Failure {
@@ -141,8 +136,8 @@ public final class ChaosCommand implements Callable<Integer> {
         var wanted = new ArrayList<Scenario>();
         for (var name : names) {
             var scenario = Catalogue.named(name)
-                    .orElseThrow(() -> usage("no scenario is called '" + name + "': --list tells them"));
-            if (!scenario.modes().contains(mode)) throw usage(name + " makes no sense in mode " + mode.word());
+                    .orElseThrow(() -> usage("unknown scenario '" + name + "': --list shows the scenarios"));
+            if (!scenario.modes().contains(mode)) throw usage(name + " does not apply to mode " + mode.word());
             wanted.add(scenario);
         }
         return wanted;
@@ -188,7 +183,7 @@ public final class ChaosCommand implements Callable<Integer> {
                         joined(scenario.faults(), FaultKind::toString),
                         joined(scenario.needs(), need -> need.name().toLowerCase(Locale.ROOT)),
                         scenario.expected());
-            var faults = new TextTable("fault", "what it does to a node");
+            var faults = new TextTable("fault", "effect on a node");
             for (var kind : FaultKind.values()) faults.row(kind.toString(), kind.meaning());
             var left = new TextTable("left out", "why");
             Catalogue.exclusions().forEach(left::row);

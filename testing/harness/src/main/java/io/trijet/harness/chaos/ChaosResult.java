@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Result of one run. Times in the lists are seconds after its beginning.
+/// The result of one run. Times in the lists are seconds since its start.
 ///
-/// `why` says what is wrong, or what was not there; empty for `PASSED`. `allowed` is what the mode does not
-/// promise. `duplicated` are copies that the client's own retries explain. `silentMillis` is the longest time
-/// in which nothing was acknowledged, by any group; `silentGroupMillis` the longest of any one group.
-/// `waitedMillis` is the longest that an acknowledged message waited until a consumer group was given it.
+/// `why` describes the failure or the missing prerequisite, and is empty for `PASSED`. `allowed` describes what the
+/// mode does not guarantee. `duplicated` counts the duplicates that the client's own retries explain. `silentMillis` is
+/// the longest time without an acknowledgement from any shard, and `silentGroupMillis` the longest for a single shard.
+/// `waitedMillis` is the longest time from a message's acknowledgement to its delivery to a consumer group.
 public record ChaosResult(
         String scenario,
         String mode,

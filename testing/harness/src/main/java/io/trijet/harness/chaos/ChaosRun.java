@@ -48,8 +48,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.client.consumer.MessageSelector;
 
-/// One scenario on one cluster of its own: the applications begin, things are broken and healed, the
-/// applications end, everything is read back from every replica, and judged. One thread.
+/// Runs one scenario on a temporary cluster: starts the applications, injects and heals faults, stops the applications,
+/// reads all messages back from every replica, and checks the guarantees. Single-threaded.
 final class ChaosRun {
     private static final String TOPIC = "chaos";
     /// For orders and reminders beside the ordinary messages.
@@ -61,9 +61,9 @@ final class ChaosRun {
     /// failover`'s matter.
     private static final SendingApplication.Pace PACE =
             new SendingApplication.Pace(3, Duration.ofMillis(15), 2_000, OptionalInt.of(1_000));
-    /// More than the 30 s between two heartbeats of the client: where two of its threads want to send one at
-    /// once, as when a consumer starts, one is left out, and its pulls are refused as not the latest until the
-    /// next (apache/rocketmq#3434, #8970).
+    /// Longer than the client's heartbeat interval of 30 s. If two client threads try to send a heartbeat at once,
+    /// as when a consumer starts, one is skipped, and pulls are rejected with "not latest" until the next heartbeat
+    /// (apache/rocketmq#3434, #8970).
     private static final Duration BEGINS_WITHIN = Duration.ofSeconds(45);
     private static final Duration WARM_UP = Duration.ofSeconds(3);
     private static final Duration COOL_DOWN = Duration.ofSeconds(3);
@@ -145,7 +145,7 @@ final class ChaosRun {
             tagged.awaitAll(places(sent, SentMessage::hasTagA), CONSUMERS_ARE_PATIENT_FOR);
             orders.awaitSettled(selecting, CONSUMERS_ARE_PATIENT_FOR);
             var consumed = popping.awaitConsumed(POPPING_IS_PATIENT_FOR);
-            runLog.note("applications have ended");
+            runLog.note("applications stopped");
             awaitSafe(cluster);
             var history = new History(
                     sent,
@@ -220,12 +220,12 @@ final class ChaosRun {
                         && consumers.stream().noneMatch(one -> one.deliveries().isEmpty()));
         if (!hasBegun)
             throw new ClusterException(
-                    "before anything was broken, within " + BEGINS_WITHIN.toSeconds() + " s: " + producers.told() + "; "
+                    "before any fault was injected, within " + BEGINS_WITHIN.toSeconds() + " s: " + producers.told() + "; "
                             + consumers.stream().map(ConsumingApplication::told).collect(Collectors.joining(", ")),
-                    "look at the nodes' logs");
+                    "check the nodes' logs");
     }
 
-    /// Followers hear a moment later than the leader that the last messages are safe.
+    /// Followers learn slightly later than the leader that the last messages are safe.
     private static void awaitSafe(TemporaryCluster cluster) throws InterruptedException {
         Polling.until(SAFE_EVERYWHERE_WITHIN, POLL, () -> isSafeEverywhere(cluster));
     }

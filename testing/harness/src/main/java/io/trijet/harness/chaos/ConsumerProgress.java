@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Polls the progress of consumer groups: asks the leaders twice a second, as consumers do, how far each group is in
-/// each queue, and where the queue ends. Who does not answer is asked again.
+/// Polls the leaders twice a second, as consumers do, for each consumer group's offset in each queue and for the
+/// queue's end. A request without a response is retried.
 final class ConsumerProgress implements AutoCloseable {
     private static final Duration REST = Duration.ofMillis(500);
     private static final Duration PATIENCE = Duration.ofSeconds(2);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// The longest times in which nothing was acknowledged, and in which consumers got nothing of what was. Pure.
+/// Computes the longest periods without an acknowledgement, and without a delivery of acknowledged messages. Pure.
 final class OutageTimes {
     private OutageTimes() {}
 

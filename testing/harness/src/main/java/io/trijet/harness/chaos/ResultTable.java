@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Results for people: a line for each run. Pure.
+/// Formats results as a text table with one line per run. Pure.
 final class ResultTable {
     private static final String[] HEADER = ("scenario,mode,verdict,ok,failed,unknown,orders,reminders,lost,dup,"
                     + "reordered,gaps,back,identical,writers/term,silent s,one group s,consumers s")

@@ -78,8 +78,8 @@ final class RunJudgement {
             if (!promise.allowed().contains(check)) why.add(count + " " + check.meaning());
         });
         why.addAll(course.stage().crashes());
-        for (var fault : course.faults()) if (!fault.bit()) why.add(fault.what() + " did not bite");
-        if (course.nothingFounded()) why.add("no topic was made");
+        for (var fault : course.faults()) if (!fault.bit()) why.add(fault.what() + " had no effect");
+        if (course.nothingFounded()) why.add("no topic was created");
         return String.join("; ", why);
     }
 

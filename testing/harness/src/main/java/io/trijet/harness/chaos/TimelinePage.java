@@ -6,8 +6,8 @@ import io.trijet.harness.compare.HtmlPage;
 import java.util.List;
 import java.util.Locale;
 
-/// Runs as one HTML file that needs nothing else: for each what was broken when, above how many sends were
-/// acknowledged per second. Pure.
+/// Renders runs as one self-contained HTML file. Each run has a timeline of its faults above a chart of acknowledged
+/// sends per second. Pure.
 final class TimelinePage {
     private static final int WIDTH = 1_000;
     private static final int LEFT = 240;
@@ -37,7 +37,7 @@ final class TimelinePage {
             body.append(HtmlPage.escaped(String.format(Locale.ROOT, "%6.1f s  %s%n", event.seconds(), event.what())));
         body.append("</pre></details>\n");
         if (!result.refusals().isEmpty()) {
-            body.append("<details><summary>What the client said of sends that are not acknowledged</summary>\n<pre>");
+            body.append("<details><summary>Client errors for unacknowledged sends</summary>\n<pre>");
             for (var refusal : result.refusals())
                 body.append(HtmlPage.escaped(String.format(Locale.ROOT, "%6d  %s%n", refusal.count(), refusal.what())));
             body.append("</pre></details>\n");
@@ -79,7 +79,7 @@ final class TimelinePage {
         for (var point : result.course())
             points.append(HtmlPage.svgNumber(place(point.second(), seconds)) + ","
                     + HtmlPage.svgNumber(bottom - (double) CHART * point.acknowledged() / Math.max(1, most)) + " ");
-        svg.append(HtmlPage.svgText(0, bottom - CHART / 2, "acknowledged per second, most " + most));
+        svg.append(HtmlPage.svgText(0, bottom - CHART / 2, "acknowledged per second, max " + most));
         svg.append("<path class=\"axis\" d=\"M" + LEFT + " " + bottom + "H" + WIDTH + "\"/>\n");
         svg.append("<polyline class=\"rate\" points=\"" + points.toString().strip() + "\"/>\n");
         for (int tick = 0; tick <= seconds; tick += 10)

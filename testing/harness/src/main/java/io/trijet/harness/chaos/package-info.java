@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/// `trijet chaos`: a cluster under the official client is broken in every way there is, healed, and judged.
+/// `trijet chaos`: injects faults of every kind into a cluster under load from the official client, heals them, and
+/// checks the guarantees.
 ///
-/// Start with `ChaosCommand` (what was asked for), `ChaosRun` (one scenario on one cluster,
-/// from its start to its verdict), `ChaosResult` (what it came to), and the packages: `scenario` (which steps)
-/// and `judge` (what was promised, and what is there). These import nothing of this one.
+/// Start with `ChaosCommand` (the options), `ChaosRun` (one scenario on one cluster, from start to verdict),
+/// `ChaosResult` (its result), and the subpackages `scenario` (the steps) and `judge` (the checks of the guarantees).
+/// The subpackages do not import this package.
 @NullMarked
 package io.trijet.harness.chaos;
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.harness.cluster;
 
-/// Removal of something that must not stay behind: it is done by `close`, or at the end of this process, also when
-/// somebody presses Ctrl-C. An interrupt of the closing thread, as a cancelled command gets, waits until that is done.
+/// A cleanup action that runs on `close` or at process exit, including Ctrl-C. An interrupt of the closing thread, as
+/// when a command is cancelled, is deferred until the action has finished.
 public final class CleanUp implements AutoCloseable {
     private final Runnable work;
     private final Thread atExit;

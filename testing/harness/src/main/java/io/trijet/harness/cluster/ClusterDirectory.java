@@ -23,11 +23,11 @@ import java.util.Set;
 
 /// The files of a cluster's directory: `cluster.properties`, `secret`, and per node data, configuration and log.
 ///
-/// `cluster.properties` is written last, when every node is formatted: without it the directory holds a cluster
-/// that was never started, and forming it again loses nothing.
+/// `cluster.properties` is written last, after every node is formatted. A directory without it holds a cluster that was
+/// never started, so formatting it again loses nothing.
 public final class ClusterDirectory {
     private static final String IDENTITY = "cluster.properties";
-    /// Of a cluster whose directory does not tell: it was made by Trijet 0.1.
+    /// The name of a cluster whose directory does not record one, as created by Trijet 0.1.
     private static final String FIRST_NAME = "trijet";
     /// In a node's data: the cluster's nodes, once they are others than those that it was formed with.
     private static final String LATER_NODES = "NODES";
@@ -98,8 +98,8 @@ public final class ClusterDirectory {
                     Integer.parseInt(values.getProperty("initial-nodes", "" + shape.nodes()))));
         } catch (IOException | IllegalArgumentException e) {
             throw new ClusterException(
-                    file + " cannot be understood: " + e.getMessage(),
-                    "bring the file back; --fresh discards the cluster's data with it",
+                    file + " cannot be parsed: " + e.getMessage(),
+                    "restore the file, or discard the cluster's data with --fresh",
                     e);
         }
     }
@@ -110,9 +110,9 @@ public final class ClusterDirectory {
         return value;
     }
 
-    /// Makes the directory fit the plan: refuses another cluster's data, forms a new cluster where there is
-    /// none, and writes the nodes' configuration anew (ports may have changed). A node whose own data is gone
-    /// is formatted anew; the others do not know that disk, so it first learns from them. Returns those nodes.
+    /// Brings the directory in line with the plan: rejects another cluster's data, creates a new cluster if there
+    /// is none, and rewrites the nodes' configuration (ports may have changed). A node whose data is gone is
+    /// reformatted; the others do not know that disk, so it starts as a learner. Returns the reformatted nodes.
     public List<NodePlan> prepare(ClusterPlan plan, NodeCommand command) throws ClusterException, InterruptedException {
         try {
             Files.createDirectories(directory);
@@ -125,7 +125,7 @@ public final class ClusterDirectory {
             return List.of();
         } catch (IOException e) {
             throw new ClusterException(
-                    directory + " cannot be prepared: " + e.getMessage(), "choose another place with --data DIR", e);
+                    directory + " cannot be prepared: " + e.getMessage(), "choose another directory with --data DIR", e);
         }
     }
 
@@ -141,7 +141,7 @@ public final class ClusterDirectory {
     /// is deleted, and none of them runs.
     public void resize(ClusterPlan plan, NodeCommand command) throws ClusterException, InterruptedException {
         var found = identity()
-                .orElseThrow(() -> new ClusterException("there is no cluster in " + directory, "start one first"));
+                .orElseThrow(() -> new ClusterException("no cluster found in " + directory, "start one first"));
         int size = plan.nodes().size();
         int before = found.shape().nodes();
         try {
@@ -150,8 +150,8 @@ public final class ClusterDirectory {
             fit(plan, found, command);
         } catch (IOException e) {
             throw new ClusterException(
-                    "the nodes in " + directory + " could not be made " + size + ": " + e.getMessage(),
-                    "make sure that there is room and that the directory can be written",
+                    "the cluster in " + directory + " could not be resized to " + size + " nodes: " + e.getMessage(),
+                    "check that the directory is writable and has free space",
                     e);
         }
     }
@@ -166,8 +166,7 @@ public final class ClusterDirectory {
         throw new ClusterException(
                 directory + " holds a cluster of " + found.shape().describe() + ", not "
                         + plan.shape().describe(),
-                "start it as it is (" + found.shape().options()
-                        + "), choose another --data DIR, or discard it with --fresh");
+                "start it with its own settings (" + found.shape().options() + "), choose another --data DIR, or discard it with --fresh");
     }
 
     private List<NodePlan> formatWiped(ClusterPlan plan, NodeCommand command)
@@ -176,8 +175,8 @@ public final class ClusterDirectory {
         for (var node : plan.nodes()) if (isEmpty(node.data())) wiped.add(node);
         if (wiped.size() == plan.nodes().size()) {
             throw new ClusterException(
-                    "no node of the cluster in " + directory + " has its data any more",
-                    "bring the data back, or discard what is left of it with --fresh");
+                    "the data of every node of the cluster in " + directory + " is missing",
+                    "restore the data, or discard the rest of the cluster with --fresh");
         }
         if (!wiped.isEmpty()) format(wiped, command);
         return wiped;
@@ -218,7 +217,7 @@ public final class ClusterDirectory {
             var stranger = names.filter(path -> !isOurs(path)).findFirst();
             if (stranger.isEmpty()) return;
             throw new ClusterException(
-                    directory + " holds files that are not a cluster's, such as "
+                    directory + " contains files that do not belong to a cluster, such as "
                             + stranger.get().getFileName(),
                     "choose an empty or new directory with --data DIR");
         }
@@ -250,7 +249,7 @@ public final class ClusterDirectory {
                 if (!path.endsWith("lab.lock")) deleteTree(path);
             }
         } catch (IOException e) {
-            throw new ClusterException("not all of " + directory + " could be deleted: " + e.getMessage(), "", e);
+            throw new ClusterException("" + directory + " could not be deleted completely: " + e.getMessage(), "", e);
         }
     }
 
@@ -275,7 +274,7 @@ public final class ClusterDirectory {
         }
     }
 
-    /// An initial member that has not heard of later ones refuses to start with them in its configuration.
+    /// An initial member that has not learned of later members does not start if its configuration lists them.
     private static boolean knowsAll(NodePlan node, boolean isInitial) throws IOException {
         return !isInitial || isEmpty(node.data()) || Files.exists(node.data().resolve(LATER_NODES));
     }
@@ -288,7 +287,7 @@ public final class ClusterDirectory {
         if (format.isDone()) return;
         throw new ClusterException(
                 "the data directories could not be formatted: " + format.said(),
-                "see above; choose another place with --data DIR if that disk does not answer");
+                "see above; if that disk does not respond, choose another directory with --data DIR");
     }
 
     /// After a crash the reader sees the old content or the new, whole.

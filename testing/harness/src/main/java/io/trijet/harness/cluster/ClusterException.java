@@ -4,7 +4,7 @@ package io.trijet.harness.cluster;
 import io.trijet.tools.exit.ExitCode;
 import io.trijet.tools.exit.Failure;
 
-/// A failure of a cluster on this machine: something stands in its way. The message says what, `hint` what to do.
+/// A failure to set up or run a cluster on this machine. The message says what is wrong, `hint` what to do.
 public final class ClusterException extends Failure {
     private static final long serialVersionUID = 1;
 

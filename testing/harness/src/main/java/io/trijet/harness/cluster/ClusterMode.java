@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// Replication modes, by the word people type.
+/// The replication modes, with their command-line names.
 public enum ClusterMode {
     SINGLE(1, 1, 1),
     ASYNC(3, 2, 1),
@@ -31,7 +31,7 @@ public enum ClusterMode {
         for (var mode : values()) {
             if (mode.word().equals(lower)) return mode;
         }
-        throw new IllegalArgumentException("unknown mode '" + word + "': one of " + words());
+        throw new IllegalArgumentException("unknown mode '" + word + "': expected one of " + words());
     }
 
     public static String words() {
@@ -58,7 +58,7 @@ public enum ClusterMode {
     /// Checks a node count, saying what would be right.
     public int requireNodes(int count) {
         if (this == SINGLE && count != 1) {
-            throw new IllegalArgumentException("mode single has one node, not " + count + ": leave --nodes away");
+            throw new IllegalArgumentException("mode single has one node, not " + count + ": omit --nodes");
         }
         if (count < minimumNodes || count > ClusterPlan.MAXIMUM_NODES) {
             throw new IllegalArgumentException("mode " + word() + " needs " + minimumNodes + " to "

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Layout of a cluster on this machine: its nodes, and where each listens and stores.
+/// The layout of a cluster on this machine: its nodes, with their ports and directories.
 ///
-/// The first node leads the first broker name when the cluster is new, the second the second, and so on.
+/// In a new cluster the first node leads the first shard, the second node the second, and so on.
 public record ClusterPlan(String cluster, ClusterShape shape, Path directory, List<NodePlan> nodes) {
     /// RocketMQ's own default, which commands of its documentation name.
     public static final String CLUSTER = "DefaultCluster";
@@ -69,8 +69,8 @@ public record ClusterPlan(String cluster, ClusterShape shape, Path directory, Li
         return groups().getFirst();
     }
 
-    /// Who leads the group when all is well: a new cluster's groups are led by its nodes in turn, and the lead
-    /// comes back to them. Empty where nobody is elected.
+    /// The shard's preferred leader: a new cluster's shards are assigned to its nodes round-robin, and leadership
+    /// returns to those nodes. Empty in modes without elections.
     public Optional<String> preferred(String group) {
         int number = groups().indexOf(group);
         boolean isPreferring = mode().electsLeaders() && number >= 0;

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Files for clients of a cluster with users or TLS: a file with its first user, and one with the issuer of its
-/// certificate. Both lie in one directory, with the nodes' own files.
+/// The client files of a cluster with users or TLS: one with its first user, and one with the issuer of its
+/// certificate. Both are in the same directory as the nodes' own files.
 public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path> issuer) {
     public static final ClusterSecurity NONE = new ClusterSecurity(Path.of(""), Optional.empty(), Optional.empty());
 
@@ -34,8 +34,8 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
                 Optional.of(directory.resolve(ISSUER)).filter(_ -> isIssued(directory)));
     }
 
-    /// Makes in `directory` what is wished for and not there yet. What is there already is wished for, too: a cluster
-    /// keeps its users.
+    /// Creates the requested files that do not exist in `directory` yet. Existing files count as requested: a
+    /// cluster keeps its users.
     public static ClusterSecurity in(Path directory, Wish wish, NodeCommand command)
             throws ClusterException, InterruptedException {
         var user = directory.resolve(USER);
@@ -45,7 +45,7 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
             if (wish.tls() && !isIssued(directory)) issue(directory, command);
         } catch (IOException e) {
             throw new ClusterException(
-                    directory + " cannot be written: " + e.getMessage(), "choose another place with --data DIR", e);
+                    directory + " cannot be written: " + e.getMessage(), "choose another directory with --data DIR", e);
         }
         return in(directory);
     }
@@ -64,7 +64,7 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
                 "cert", "create", NODE, "--host", hosts, "--days", "" + DAYS, "--directory", directory.toString());
         var issued = ShortProcess.run(line, ISSUED_WITHIN);
         if (!issued.isDone())
-            throw new ClusterException("no certificate could be issued: " + issued.said(), "start it without --tls");
+            throw new ClusterException("the certificate could not be issued: " + issued.said(), "start it without --tls");
     }
 
     private static boolean isIssued(Path directory) {
@@ -121,7 +121,7 @@ public record ClusterSecurity(Path directory, Optional<Path> user, Optional<Path
         try {
             if (issuer.isPresent()) ClientTls.trust(issuer.get());
         } catch (IOException e) {
-            throw new ClusterException(String.valueOf(e.getMessage()), "delete " + directory + " to have new ones", e);
+            throw new ClusterException(String.valueOf(e.getMessage()), "delete " + directory + " to generate new ones", e);
         }
     }
 }

@@ -4,8 +4,8 @@ package io.trijet.harness.cluster;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Shape of a cluster, wherever it lies: its mode, its numbers of nodes and groups, and when a message counts as
-/// written. Checked when built.
+/// The shape of a cluster, independent of its location: its mode, its numbers of nodes and shards, and its flush
+/// policy. Validated on construction.
 public record ClusterShape(ClusterMode mode, int nodes, int groups, ClusterPlan.Flush flush) {
     /// As many as a node takes.
     public static final int MAXIMUM_GROUPS = 9;
@@ -17,7 +17,7 @@ public record ClusterShape(ClusterMode mode, int nodes, int groups, ClusterPlan.
         mode.requireGroups(groups);
     }
 
-    /// With as many nodes and groups as the mode has unless told otherwise.
+    /// Uses the mode's default numbers of nodes and shards unless they are given.
     public static ClusterShape of(ClusterMode mode, ClusterPlan.Flush flush) {
         return new ClusterShape(mode, mode.defaultNodes(), mode.defaultGroups(), flush);
     }

@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 
-/// Looks whether somebody else already listens on a port, before a process dies of it.
+/// Checks that a port is free before a process fails to bind it.
 public final class FreePorts {
     private static final Duration POLL = Duration.ofMillis(50);
 
@@ -41,8 +41,7 @@ public final class FreePorts {
         } catch (IOException e) {
             throw new ClusterException(
                     "port " + port + " (" + purpose + ") is in use",
-                    "stop what listens there (`ss -ltnp 'sport = :" + port
-                            + "'` names it), or start with other ports: --first-port 20000",
+                    "stop the process that listens on it (`ss -ltnp 'sport = :" + port + "'` shows it), or use other ports: --first-port 20000",
                     e);
         }
     }

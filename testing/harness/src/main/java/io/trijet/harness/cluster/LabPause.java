@@ -17,11 +17,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Lets the nodes of a lab, if one answers, stand still while a command brings clusters of its own: else both would
-/// share the processors, and neither be what it seems.
+/// Stops the nodes of a running lab, if there is one, while a command runs its own clusters. Otherwise they would
+/// compete for the CPU and distort each other's results.
 ///
-/// The lab gives an answer that does not end, and starts its nodes again as soon as nobody reads it any more. So they
-/// run again however this process ends, and nothing is left to be cleaned up.
+/// The lab sends an endless response, and restarts its nodes as soon as the reader disconnects. The nodes therefore
+/// restart however this process ends, and no cleanup is needed.
 public final class LabPause {
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(90);
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -32,7 +32,7 @@ public final class LabPause {
 
     @Option(
             names = "--beside-lab",
-            description = "leave the lab's nodes alone (default: they are stopped while clusters of this command run)")
+            description = "keep the lab's nodes running (default: they are stopped while this command's clusters" + " run)")
     private boolean isBeside;
 
     /// Nodes that stand still until this is closed.
@@ -41,19 +41,19 @@ public final class LabPause {
         void close();
     }
 
-    /// `told` hears in one line what becomes of the nodes of a lab, if there are any.
+    /// `told` receives one line about what happens to the lab's nodes, if there are any.
     public Held hold(Consumer<String> told) throws Failure, InterruptedException {
         if (isBeside) return NOBODY;
         var api = lab.open();
         try {
             var answer = api.follow("/v1/stand-still", STOPS_WITHIN);
             var text = JSON.readTree(firstLine(answer)).path("text").asString("");
-            if (!text.isEmpty()) told.accept(text + " (--beside-lab leaves them alone)");
+            if (!text.isEmpty()) told.accept(text + " (--beside-lab keeps them running)");
             return () -> release(answer, api);
         } catch (Failure e) {
             api.close();
             if (e.code() != ExitCode.UNREACHABLE)
-                told.accept("the lab at " + lab.url() + " goes on beside this: " + e.getMessage());
+                told.accept("the lab at " + lab.url() + " keeps running alongside this command: " + e.getMessage());
             return NOBODY;
         }
     }
@@ -73,7 +73,7 @@ public final class LabPause {
         try {
             answer.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("the lab's answer could not be closed", e);
+            throw new UncheckedIOException("the lab's response could not be closed", e);
         } finally {
             api.close();
         }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Asks the nodes of a cluster who leads its broker names.
+/// Queries the nodes of a cluster for the leaders of its shards.
 public record Leaders(TemporaryCluster cluster) {
     private static final Duration POLL = Duration.ofMillis(50);
 

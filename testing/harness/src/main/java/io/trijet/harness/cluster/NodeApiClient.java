@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import tools.jackson.databind.JsonNode;
 
-/// Asks nodes over their HTTP API. Blocks the calling thread, never longer than a call's deadline. Any thread.
+/// Client of the nodes' HTTP API. Blocks the calling thread, at most until the call's deadline. Thread-safe.
 public final class NodeApiClient implements AutoCloseable {
     private static final Duration QUICK = Duration.ofMillis(1_500);
     private static final Duration CHECKSUM_WITHIN = Duration.ofSeconds(60);
@@ -85,7 +85,7 @@ public final class NodeApiClient implements AutoCloseable {
         return probe.isLive(node.data(), uri(node, "/health/live"), within);
     }
 
-    /// `POST /v1/transfer` to the group's leader: hands the lead to another node.
+    /// `POST /v1/transfer` to the shard's leader: transfers leadership to another node.
     public Handover transfer(NodePlan leader, String group, String to, Duration deadline)
             throws IOException, Refused, InterruptedException {
         var answer = post(leader, "/v1/transfer", Map.of("group", group, "to", to), deadline);
@@ -102,7 +102,7 @@ public final class NodeApiClient implements AutoCloseable {
         return NodeAccount.of(get(node, "/v1/replication", deadline));
     }
 
-    /// The same of several, asked at once. Who does not answer in time, or refuses, is left out.
+    /// The same for several nodes, queried concurrently. Nodes that time out or return an error are omitted.
     public Map<NodePlan, NodeAccount> replication(Collection<NodePlan> nodes, Duration deadline)
             throws InterruptedException {
         var told = new ConcurrentHashMap<NodePlan, NodeAccount>();
@@ -114,8 +114,8 @@ public final class NodeApiClient implements AutoCloseable {
         return told;
     }
 
-    /// `GET /v1/access`: refused unless this user may do that to the cluster. A node that cannot tell yet does not
-    /// answer.
+    /// `GET /v1/access`: rejected unless this user is authorized for that action on the cluster. A node that cannot
+    /// decide yet counts as not responding.
     public void requireAccess(NodePlan node, Credentials user, Action action)
             throws IOException, Refused, InterruptedException {
         var path = "/v1/access?action=" + action.name().toLowerCase(Locale.ROOT);
@@ -136,7 +136,7 @@ public final class NodeApiClient implements AutoCloseable {
             return AnswerJson.read(get(node, path, CHECKSUM_WITHIN), RangeChecksum.class)
                     .checksum();
         } catch (Refused e) {
-            throw new IOException(node.name() + " gave no checksum of its log: " + e.detail(), e);
+            throw new IOException(node.name() + " did not return a checksum of its log: " + e.detail(), e);
         }
     }
 

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Command line that starts the server's `main` in a process of its own.
+/// The command line that starts the server's `main` in a separate process.
 ///
 /// The launcher names an argument file (flags, class path, AOT cache) in the system property `trijet.node.arguments`;
-/// without it this JVM's own class path is used, as in tests. Options in the environment variable
-/// `TRIJET_NODE_OPTIONS`, separated by blanks, come last and win: the launcher puts a node's heap there.
+/// without it this JVM's own class path is used, as in tests. Space-separated options in the environment variable
+/// `TRIJET_NODE_OPTIONS` come last and take precedence; the launcher sets a node's heap size there.
 public record NodeCommand(Path java, List<String> jvmArguments) {
     private static final String MAIN = "io.trijet.server.Main";
     private static final String ARGUMENTS = "trijet.node.arguments";
@@ -49,7 +49,7 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
         return of("trijet.tools.arguments", USUAL);
     }
 
-    /// `usual`: what the JVM is told besides where no file is named.
+    /// `usual`: additional JVM options, used if no argument file is named.
     private static NodeCommand of(String property, List<String> usual) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java");
         var file = System.getProperty(property);
@@ -61,19 +61,19 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
         return new NodeCommand(java, arguments);
     }
 
-    /// The same with further options, separated by blanks, which win over the earlier ones.
+    /// The same command with further space-separated options, which override the earlier ones.
     NodeCommand with(String options) {
         var all = new ArrayList<>(jvmArguments);
         for (var option : options.split("\\s+", -1)) if (!option.isEmpty()) all.add(option);
         return new NodeCommand(java, all);
     }
 
-    /// How much heap a node has, as its JVM is told.
+    /// A node's heap size, as given in its JVM options.
     public String heap() {
         return arguments()
                 .filter(argument -> argument.startsWith("-Xmx"))
                 .reduce((_, last) -> last)
-                .orElse("the heap that this JVM chooses");
+                .orElse("the JVM's default heap");
     }
 
     private Stream<String> arguments() {
@@ -97,7 +97,7 @@ public record NodeCommand(Path java, List<String> jvmArguments) {
 
     /// The same of another class with a `main`.
     public List<String> program(String main, List<String> arguments) {
-        if (!Files.isExecutable(java)) throw new IllegalStateException("no java at " + java);
+        if (!Files.isExecutable(java)) throw new IllegalStateException("java not found at " + java);
         var line = new ArrayList<String>();
         line.add(java.toString());
         line.addAll(jvmArguments);

@@ -10,8 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The segments of a node's groups on the disk, as an outsider sees them: files whose names are
-/// positions, zeros behind what is written.
+/// The log segments of a node's shards on disk, seen from outside: files named by position, with zeros after the
+/// written part.
 public final class NodeLogFiles {
     private static final int PIECE_BYTES = 1 << 16;
 

@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// One node of a plan: its name, its address and ports, and its places on the disk. `groups` are the ports at which
-/// clients reach its groups; the first is `broker`.
+/// One node of a plan: its name, address, ports and paths. `groups` are the client ports of its shards; the first is
+/// `broker`.
 public record NodePlan(
         String name,
         String host,

@@ -10,10 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// One node as a child process. Signals go to this child only, and only while it lives.
+/// One node as a child process. Signals are sent only to this child, and only while it is alive.
 ///
-/// The child's standard input is a pipe that nobody writes to: when this process dies, however it dies, the pipe
-/// closes and the node leaves by itself. Calls from several threads must not overlap.
+/// The child's standard input is a pipe that is never written to: however this process dies, the pipe closes and the
+/// node exits. Calls from several threads must not overlap.
 public final class NodeProcess {
     private static final long LOG_ROTATES_AT_BYTES = 16 << 20;
     private static final int QUOTED_LOG_BYTES = 2_000;
@@ -76,7 +76,7 @@ public final class NodeProcess {
         return wasTold ? State.STOPPED : State.CRASHED;
     }
 
-    /// It hung, and whoever watches over it killed it.
+    /// True if it hung and its watchdog killed it.
     public boolean wasPutDown() {
         return wasPutDown;
     }
@@ -100,10 +100,10 @@ public final class NodeProcess {
         new StartWait(_ -> this, _ -> false, http, Patience.usual()).untilServing(List.of(plan));
     }
 
-    /// What to tell of a process that has ended before it was ready.
+    /// The error for a process that exited before it was ready.
     ClusterException endedWhileStarting() {
         return new ClusterException(
-                "node " + plan.name() + " ended with code " + exitCode() + " while starting: " + lastLogLines(),
+                "node " + plan.name() + " exited with code " + exitCode() + " during startup: " + lastLogLines(),
                 "its log is " + plan.logFile());
     }
 

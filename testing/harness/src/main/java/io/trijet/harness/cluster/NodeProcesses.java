@@ -13,10 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 
-/// The nodes of one cluster as child processes: started, asked and watched here, for the lab, for trials and for
-/// tests.
+/// Starts, queries and monitors the nodes of one cluster as child processes, for the lab, for trials and for tests.
 ///
-/// Any thread looks. Whoever starts or ends one sees to it that nobody else does at that time.
+/// Any thread may read. Callers must not start or stop the same node concurrently.
 public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
     private static final Duration LEAVES_WITHIN = Duration.ofSeconds(10);
 
@@ -104,7 +103,7 @@ public final class NodeProcesses implements Watchdog.Nodes, AutoCloseable {
         if (process != null && process.pid() == hung.pid() && isWatched.test(process)) process.putDown();
     }
 
-    /// Kills all that run: what is deleted right afterwards need not leave in order.
+    /// Kills all running nodes: a cluster that is deleted right afterwards needs no clean shutdown.
     public void killAll() throws InterruptedException {
         for (var process : processes.values()) if (process.isAlive()) process.kill();
     }

@@ -3,13 +3,13 @@ package io.trijet.harness.cluster;
 
 import java.io.IOException;
 
-/// Address by which a member of a cluster on this machine reaches another: its own,
-/// or one of somebody who stands between them.
+/// The address at which a member of a cluster on this machine reaches another: the peer's own, or that of a relay
+/// between them.
 public interface PeerAddresses {
     /// Asked whenever configurations are written.
     String address(NodePlan from, NodePlan to) throws IOException;
 
-    /// By which all members that run already reach one that is new: they are told the same address of it.
+    /// The address at which all running members reach a new one: they are all given the same address.
     default String addressForAll(NodePlan to, NodeProcesses running) throws IOException {
         return to.memberAddress();
     }

@@ -7,11 +7,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.Random;
 
-/// Neighbouring ports of loopback for one cluster. While it is open nobody else who asks this way is given any
-/// of them, also in another process: not every port is listened on at once, and a node that is started later
-/// finds its own still free.
+/// A block of consecutive loopback ports for one cluster. While it is open, no other `PortBlock` gets any of them, even
+/// in another process. Not every port is bound at once, so this keeps the ports of a node that starts later free.
 ///
-/// Blocks begin at multiples of their size, and who has one listens on its last port.
+/// Blocks begin at multiples of their size, and the owner of a block listens on its last port.
 public record PortBlock(int first, ServerSocket socket) implements AutoCloseable {
     /// All but the last may be used.
     public static final int SIZE = 210;
@@ -33,13 +32,13 @@ public record PortBlock(int first, ServerSocket socket) implements AutoCloseable
         for (int i = 1; ; i++) {
             try {
                 int first = FIRST + SIZE * random.nextInt(COUNT);
-                if (Math.abs(first - taken) < SIZE) throw new IOException("they are taken");
+                if (Math.abs(first - taken) < SIZE) throw new IOException("the ports are in use");
                 return claim(first);
             } catch (IOException e) {
                 if (i == TRIES)
                     throw new ClusterException(
-                            "no " + SIZE + " neighbouring ports from " + FIRST + " on are free: " + e.getMessage(),
-                            "stop some of what listens there: `ss -ltnp` lists it",
+                            "no " + SIZE + " consecutive ports are free from " + FIRST + " upwards: " + e.getMessage(),
+                            "stop some of the processes that listen on them: `ss -ltnp` lists them",
                             e);
             }
         }

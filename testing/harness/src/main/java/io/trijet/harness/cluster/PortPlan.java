@@ -4,8 +4,8 @@ package io.trijet.harness.cluster;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Ports of a cluster on this machine. 2 below each port for clients is the one of its VIP channel,
-/// and nobody else's: older clients go there unasked. `isDense`: the ports lie side by side, in a `PortBlock`.
+/// The ports of a cluster on this machine. The port 2 below each client port is reserved for its VIP channel, which
+/// older clients use by default. `isDense`: the ports are consecutive, in a `PortBlock`.
 public record PortPlan(
         int lab, int firstHttp, int firstNamesrv, int firstGrpc, int firstMember, int firstBroker, boolean isDense) {
     /// In a block, behind the ports of all groups.

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The nodes of a cluster of this process, for a rolling restart.
+/// The nodes of a cluster that this process started, for a rolling restart.
 public record RestartableNodes(TemporaryCluster cluster) implements RollingRestart.Nodes<ClusterException> {
     private static final Duration DRAINS_WITHIN = Duration.ofSeconds(60);
     private static final Duration LEAVES_WITHIN = Duration.ofSeconds(15);
@@ -31,7 +31,7 @@ public record RestartableNodes(TemporaryCluster cluster) implements RollingResta
             cluster.http().post(plan(node), "/v1/drain", body, linger.plus(DRAINS_WITHIN));
         } catch (IOException | NodeApiClient.Refused e) {
             throw new ClusterException(
-                    node + " was not drained: " + e.getMessage(), "the nodes' logs are in " + cluster.path(), e);
+                    node + " could not be drained: " + e.getMessage(), "the nodes' logs are in " + cluster.path(), e);
         }
     }
 

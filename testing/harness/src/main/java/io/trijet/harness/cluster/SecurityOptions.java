@@ -7,10 +7,10 @@ import picocli.CommandLine.Option;
 
 /// Options `--users` and `--tls` of the commands that start clusters.
 public final class SecurityOptions {
-    @Option(names = "--users", description = "the cluster serves only users; they are made here")
+    @Option(names = "--users", description = "require authentication; the users are created automatically")
     private boolean users;
 
-    @Option(names = "--tls", description = "clients and members speak TLS only, with a certificate made for it")
+    @Option(names = "--tls", description = "require TLS for clients and members, with a generated certificate")
     private boolean tls;
 
     public ClusterSecurity.Wish wish() {
@@ -47,7 +47,7 @@ public final class SecurityOptions {
         try {
             ClusterDirectory.deleteTree(place);
         } catch (IOException e) {
-            System.err.println("trijet: " + place + " is not removed: " + e.getMessage());
+            System.err.println("trijet: " + place + " could not be removed: " + e.getMessage());
         }
     }
 }

@@ -9,8 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A child process that does something and ends. One that hangs is killed; what it said until then is told all the
-/// same.
+/// A short-lived child process. If it hangs it is killed, and its output so far is still returned.
 public record ShortProcess(boolean isDone, String said) {
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
     private static final long LOOK_MILLIS = 200;
@@ -35,8 +34,8 @@ public record ShortProcess(boolean isDone, String said) {
         }
     }
 
-    /// What another program said. If it did not end with 0, or hung for a minute: an `IOException` that tells what
-    /// it said.
+    /// Returns another program's output. Throws an `IOException` with that output if the program exits with a
+    /// non-zero code or hangs for a minute.
     public static String require(String... line) throws IOException, InterruptedException {
         var process = run(List.of(line), Duration.ofMinutes(1));
         if (!process.isDone()) throw new IOException(String.join(" ", line) + ": " + process.said());

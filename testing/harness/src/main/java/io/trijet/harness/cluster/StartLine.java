@@ -6,8 +6,8 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/// Display of what a start waits for, on standard error: one line that is renewed on a terminal, else a line now and
-/// then if it says something new. One thread. Closing it clears the line.
+/// Shows on standard error what a startup is waiting for: one line that is rewritten on a terminal, otherwise an
+/// occasional line when the text changes. Single-threaded. Closing it clears the line.
 public final class StartLine implements Consumer<String>, AutoCloseable {
     private static final int WIDTH = 79;
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);

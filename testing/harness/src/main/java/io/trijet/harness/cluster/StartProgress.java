@@ -8,22 +8,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Progress of nodes that start, and since when none of them has come any further. It decides whether waiting is worth
-/// it. Pure, immutable.
+/// The progress of starting nodes, and the time since any of them last advanced. It decides whether to keep waiting.
+/// Pure, immutable.
 ///
-/// Time alone says nothing: on a busy machine a start takes minutes. A node moves when it has another reason for not
-/// being ready, when its logs grow, or, before it tells of its logs, when it works.
+/// A fixed timeout does not work, because a start can take minutes on a busy machine. A node advances when its reason
+/// for not being ready changes, when its logs grow, or, before it reports its logs, when it uses CPU time.
 ///
-/// `marks` is how each node was when it moved last, `latest` how it is.
+/// `marks` is each node's state when it last advanced, `latest` its current state.
 public record StartProgress(Map<String, Sign> marks, Map<String, Sign> latest, long movedNanos) {
     /// Processor time that counts as work. A node that only idles needs more than a minute for it.
     private static final long WORK_NANOS = Duration.ofSeconds(1).toNanos();
     /// Shorter pauses are not worth a word.
     private static final Duration NOTED = Duration.ofSeconds(15);
 
-    /// One observation of a node that starts. `waitsFor` is why it is not ready, in its own words;
-    /// empty if it is ready. `logEnds`: the ends of its logs, added up; empty until it tells them.
-    /// `cpuNanos`: of this process so far.
+    /// One observation of a starting node. `waitsFor` is the reason it gives for not being ready; empty if it is
+    /// ready. `logEnds`: the sum of the ends of its logs; empty until it reports them. `cpuNanos`: the CPU time of
+    /// its process so far.
     public record Sign(long pid, String waitsFor, OptionalLong logEnds, long cpuNanos) {
         private boolean isFurtherThan(Sign before) {
             return pid != before.pid
@@ -81,6 +81,6 @@ public record StartProgress(Map<String, Sign> marks, Map<String, Sign> latest, l
                 .collect(Collectors.joining("; "));
         var standstill = standstill(nowNanos);
         if (standstill.compareTo(NOTED) < 0) return text;
-        return "nothing has moved for " + standstill.toSeconds() + " s; " + text;
+        return "no progress for " + standstill.toSeconds() + " s; " + text;
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
 
-/// Waits for nodes that start, for as long as one of them moves (`StartProgress`). One thread at a time.
+/// Waits for starting nodes for as long as one of them makes progress (`StartProgress`). One thread at a time.
 public final class StartWait {
     private static final Duration STANDSTILL = Duration.ofSeconds(60);
     private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -32,8 +32,8 @@ public final class StartWait {
     private final NodeApiClient http;
     private final Patience patience;
 
-    /// Time for which nothing may move; without `standstill` only the end of a node ends the wait.
-    /// `told` hears once a second what is waited for.
+    /// How long to wait without progress; without `standstill`, only a node's exit ends the wait. `told` receives
+    /// once a second what is being waited for.
     public record Patience(Optional<Duration> standstill, Consumer<String> told) {
         /// Of commands and tests that nobody watches.
         public static Patience usual() {
@@ -73,7 +73,7 @@ public final class StartWait {
         if (given.isEmpty()) return;
         var first = waiting.getFirst();
         throw new ClusterException(
-                given.get() + ". The log of " + first.name() + " ends: "
+                given.get() + ". The log of " + first.name() + " ends with: "
                         + processes.apply(first).lastLogLines(),
                 "its log is " + first.logFile());
     }
@@ -120,7 +120,7 @@ public final class StartWait {
 
     private Sign sign(NodePlan node) throws InterruptedException {
         var process = processes.apply(node);
-        if (!process.isAlive()) return new Sign(process.pid(), "ended, is started again", OptionalLong.empty(), 0);
+        if (!process.isAlive()) return new Sign(process.pid(), "exited and is being restarted", OptionalLong.empty(), 0);
         return new Sign(process.pid(), waitsFor(node), logEnds(node), process.cpuNanos());
     }
 

@@ -9,14 +9,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/// Times at which the steps of a switch to another leader were reached, in milliseconds of this machine's wall
-/// clock, as the nodes report of themselves (`changes` in `/v1/replication`). Pure. What nobody reported is absent,
-/// never made up.
+/// The times at which the steps of a leader change were reached, in milliseconds of this machine's wall clock, as the
+/// nodes report them (`changes` in `/v1/replication`). Pure. Steps that no node reported are absent, never estimated.
 ///
-/// - `detected`: the first that missed its leader.
-/// - `elected`: the new leader's election.
-/// - `safe`: the opening of its term was safe; from here on it acknowledges.
-/// - `routed`: the last of the others that answer knew whom to name.
+/// - `detected`: the first node noticed that its leader was gone.
+/// - `elected`: the new leader was elected.
+/// - `safe`: the first record of its term became safe; from then on it acknowledges.
+/// - `routed`: the last of the other responding nodes learned the new leader.
 public record SwitchTimes(Map<Step, Long> millis) {
     public static final SwitchTimes NONE = new SwitchTimes(Map.of());
 
@@ -40,7 +39,7 @@ public record SwitchTimes(Map<Step, Long> millis) {
     /// Change of leader to be timed: away from `from`, to the leader of `term`, not before `sinceMillis`.
     public record Switch(String from, long term, long sinceMillis) {}
 
-    /// With what the nodes tell now besides: they forget, so what was read before may know more.
+    /// Merges in the nodes' current reports. Nodes drop old changes, so an earlier reading may have more.
     public SwitchTimes and(Switch wanted, List<Account> accounts) {
         var times = new TreeMap<>(millis);
         for (var account : accounts) for (var change : account.group().changes()) note(times, wanted, change);

@@ -14,9 +14,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 
-/// A cluster of node processes on free ports, in a directory that is deleted with it. One thread changes it.
-/// The end of this process may come meanwhile: it waits for what is being written, and nothing is written after
-/// it.
+/// A cluster of node processes on free ports, in a directory that is deleted with it. One thread modifies it. If this
+/// process exits concurrently, the exit waits for writes in progress, and nothing is written afterwards.
 public final class TemporaryCluster implements AutoCloseable {
     private final PortBlock ports;
     private final List<String> hosts;
@@ -33,7 +32,7 @@ public final class TemporaryCluster implements AutoCloseable {
         this.hosts = wish.hosts();
         this.plan = plan(wish.shape(), wish.directory());
         this.directory = new ClusterDirectory(wish.directory(), wish.ways(), wish.settings());
-        // Nobody tells a watchdog of a pause.
+        // The watchdog is not notified of pauses.
         this.processes = new NodeProcesses(command, NodeProcess::isAlive);
         this.cleanUp = CleanUp.of("remove-cluster", this::remove);
     }
@@ -99,7 +98,7 @@ public final class TemporaryCluster implements AutoCloseable {
         try {
             Files.createDirectories(place);
         } catch (IOException e) {
-            throw new ClusterException(place + " cannot be made: " + e.getMessage(), "choose another with --data", e);
+            throw new ClusterException(place + " cannot be created: " + e.getMessage(), "choose another directory with --data", e);
         }
     }
 
@@ -110,7 +109,7 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     private void requireThere() throws ClusterException {
-        if (isRemoved) throw new ClusterException("this process is ending", "begin it again");
+        if (isRemoved) throw new ClusterException("this process is shutting down", "start it again");
     }
 
     public ClusterPlan plan() {
@@ -125,7 +124,7 @@ public final class TemporaryCluster implements AutoCloseable {
         return processes.http();
     }
 
-    /// For whoever watches over them.
+    /// For callers that supervise the processes.
     public NodeProcesses processes() {
         return processes;
     }
@@ -267,7 +266,7 @@ public final class TemporaryCluster implements AutoCloseable {
             // The nodes notice by themselves when this process is gone.
             Thread.currentThread().interrupt();
         } catch (ClusterException | IOException e) {
-            System.err.println("trijet: not everything is cleaned up: " + e.getMessage());
+            System.err.println("trijet: cleanup is incomplete: " + e.getMessage());
         } finally {
             processes.close();
             ports.close();

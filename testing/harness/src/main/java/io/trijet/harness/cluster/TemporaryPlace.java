@@ -4,12 +4,12 @@ package io.trijet.harness.cluster;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/// Option `--data` of the commands that bring clusters of their own.
+/// Option `--data` of the commands that start their own clusters.
 public final class TemporaryPlace {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "where clusters' directories and logs are made (default: the system's temporary directory)")
+            description = "parent directory for the clusters' data and logs (default: the system's temporary" + " directory)")
     private Path data = Path.of(System.getProperty("java.io.tmpdir"));
 
     public Path path() {

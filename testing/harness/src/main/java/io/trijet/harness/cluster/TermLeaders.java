@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Nodes that said of themselves that they led, by group and term. Only grows; any thread.
+/// The nodes that reported themselves as leader, by shard and term. Append-only and thread-safe.
 public final class TermLeaders {
     private final Map<Term, Set<String>> leaders = new HashMap<>();
 
@@ -17,7 +17,8 @@ public final class TermLeaders {
 
     private record Term(String group, long term) {}
 
-    /// Remembers one row of `groups` in a node's `/v1/replication`: what it is now, and what it tells of before.
+    /// Records one row of `groups` in a node's `/v1/replication`: its current role, and the earlier ones that it
+    /// reports.
     public synchronized void note(String node, GroupAccount group) {
         latest.merge(group.group(), group.term(), Math::max);
         wasLeaderAlone |= group.leads() && group.acknowledgement().equals("STORED_ONLY");

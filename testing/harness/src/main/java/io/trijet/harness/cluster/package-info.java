@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/// A cluster of node processes on this machine: its layout, its files, its processes, and the HTTP each node speaks.
+/// A cluster of node processes on this machine: its layout, its files, its processes, and each node's HTTP API.
 ///
-/// Start with `ClusterPlan` (who listens where), `ClusterDirectory` (what lies on the disk), `NodeProcess` (one
-/// child process) and `NodeApiClient` (what to ask it). `StartWait` waits for nodes that start, and `StartProgress`
-/// decides for how long. The lab, the benchmark and the failover trials start their nodes through here.
-/// Nothing here decides anything about replication: nodes are black boxes.
+/// Start with `ClusterPlan` (nodes and ports), `ClusterDirectory` (the files on disk), `NodeProcess` (one child
+/// process) and `NodeApiClient` (its HTTP client). `StartWait` waits for starting nodes, and `StartProgress` decides
+/// for how long. The lab, the benchmark and the failover trials start their nodes through this package. It has no
+/// replication logic: nodes are black boxes.
 @NullMarked
 package io.trijet.harness.cluster;
 

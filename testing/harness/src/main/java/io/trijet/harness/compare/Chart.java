@@ -7,9 +7,10 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.DoubleFunction;
 
-/// Lines over a common axis, as SVG that stands by itself. Pure.
+/// A line chart as self-contained SVG. Pure.
 ///
-/// The lines differ in colour and in dashes, so that colour alone tells nothing (colours: Okabe and Ito).
+/// The lines differ in both colour and dash pattern, so that they can be distinguished without colour (palette: Okabe
+/// and Ito).
 final class Chart {
     private static final int WIDTH = 900;
     private static final int HEIGHT = 300;

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// `trijet bench --compare` and what goes with it.
+/// `trijet bench --compare` and its related options.
 public final class CompareOptions {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -28,46 +28,46 @@ public final class CompareOptions {
     @Option(
             names = "--compare",
             required = true,
-            description = "measure the modes one after the other, and kill, wipe and cut off the leader of each")
+            description = "measure each mode in turn, and kill, wipe and isolate its leader")
     private boolean isAsked;
 
     @Option(
             names = "--modes",
             paramLabel = "MODE",
             split = ",",
-            description = "default: single,async,sync,dledger (dledger is raft)")
+            description = "modes to compare (default: single,async,sync,dledger; dledger means raft)")
     private List<String> modes = List.of("single", "async", "sync", "dledger");
 
     @Option(
             names = "--runs",
             paramLabel = "N",
-            description = "how often speed is measured; told are medians and spread (default: 1)")
+            description = "number of throughput runs; the median and the spread are reported (default: 1)")
     private int runs = 1;
 
-    @Option(names = "--no-crash", description = "measure only how fast they are")
+    @Option(names = "--no-crash", description = "measure only performance, without faults")
     private boolean noCrash;
 
     @Option(
             names = "--hands-off",
             paramLabel = "SECONDS",
-            description = "how long a cluster without its leader is left alone before an operator helps (default: 10)")
+            description = "how long a cluster is left without its leader before an operator intervenes (default:" + " 10)")
     private int handsOffSeconds = 10;
 
     @Option(
             names = "--poll-name-server",
             paramLabel = "MILLIS",
             description =
-                    "the client's interval between two route polls while the leader is killed (default: its own, 30 s)")
+                    "the client's route poll interval while the leader is killed (default: the client's own," + " 30 s)")
     private Optional<Integer> pollNameServer = Optional.empty();
 
     @Option(
             names = "--report",
             paramLabel = "FILE",
             description =
-                    "where the report goes: FILE, and the figures beside it as .json (default: trijet-comparison.html)")
+                    "write the report to FILE, and the results next to it as .json (default:" + " trijet-comparison.html)")
     private Path report = Path.of("trijet-comparison.html");
 
-    @Option(names = "--no-report", description = "write no report")
+    @Option(names = "--no-report", description = "do not write a report")
     private boolean noReport;
 
     public boolean isAsked() {
@@ -107,7 +107,7 @@ public final class CompareOptions {
         return ExitCode.DONE;
     }
 
-    /// Whoever asks for one mode gets the figures of that.
+    /// If only one mode was requested, the output is that mode's result.
     private static Object forPrograms(Comparison.Result result) {
         return result.modes().size() == 1 ? result.modes().getFirst() : result;
     }

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.function.LongSupplier;
 
-/// Output of a comparison while it runs. People read lines and bars on `err`; programs read a JSON object per line, the
-/// last of which is the result.
+/// The progress output of a comparison: text and progress bars on `err`, or one JSON object per line, the last of which
+/// is the result.
 public final class CompareOutput {
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(1);
 

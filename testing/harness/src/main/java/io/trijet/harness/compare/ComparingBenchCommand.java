@@ -8,21 +8,20 @@ import io.trijet.tools.exit.Failure;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 
-/// `trijet bench` with all that it can do: with `--compare` it measures the modes beside each other.
+/// The full `trijet bench` command: with `--compare` it measures the modes side by side.
 @Command(
         name = "bench",
         header = "Measure throughput and latency; compare the modes",
         subcommands = {CapacityCommand.class, ReadCommand.class},
         mixinStandardHelpOptions = true,
         description = {
-            "Measures a cluster of its own, started on free ports and removed afterwards, or a running one"
-                    + " (--namesrv).",
-            "Exit code 0: every send was acknowledged, 1: not."
+            "Measures a temporary cluster, started on free ports and removed afterwards, or an" + " existing one (--namesrv).",
+            "Exit code 0 if every send was acknowledged, otherwise 1."
         })
 public final class ComparingBenchCommand extends BenchCommand {
     @ArgGroup(
             exclusive = false,
-            heading = "%nThe modes beside each other (also --messages, --size, --flush, --client and --threads):%n")
+            heading = "%nComparing the modes (also accepts --messages, --size, --flush, --client and" + " --threads):%n")
     private CompareOptions options = new CompareOptions();
 
     @Override

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.rocketmq.common.MQVersion;
 
-/// All modes one after the other, each on clusters of its own. Where another product stands beside ours, the two take
-/// turns: ours, theirs, ours, theirs, so that whatever else the machine does meets both.
+/// Runs all modes in sequence, each on its own clusters. If another product is compared, its runs alternate with
+/// Trijet's, so that other load on the machine affects both.
 public record Comparison(Wish wish) {
     /// Settings of a comparison: the modes, when a message counts as written,
     /// what is done to each mode, where the clusters' directories are made, how often speed is measured,
@@ -57,7 +57,7 @@ public record Comparison(Wish wish) {
         }
     }
 
-    /// Hears where the comparison is.
+    /// Receives the progress of the comparison.
     public interface Listener {
         void step(Contender contender, String step, String text);
 
@@ -89,7 +89,7 @@ public record Comparison(Wish wish) {
             for (int i = 0; i < trials.size(); i++) {
                 var trial = trials.get(i);
                 var which = wish.runs() == 1 ? "" : " (run " + run + " of " + wish.runs() + ")";
-                listener.step(trial.contender(), "speed", "how fast is " + trial.describe() + "?" + which);
+                listener.step(trial.contender(), "speed", "measuring " + trial.describe() + which);
                 passes.get(i).add(trial.speed(listener.progress(trial.contender())));
             }
         }
@@ -103,10 +103,11 @@ public record Comparison(Wish wish) {
         return results;
     }
 
-    /// What it ran with, in words: whoever reads the figures must know how much memory each side had.
+    /// Describes the software that was measured: to interpret the results, a reader must know how much memory each
+    /// side had.
     private List<String> software() {
         var used = new ArrayList<String>();
-        used.add("Trijet's nodes: " + NodeCommand.ofThisProcess().heap() + ", each with its name server in it");
+        used.add("Trijet's nodes: " + NodeCommand.ofThisProcess().heap() + ", each with an embedded name server");
         if (wish.rocketMq().isPresent()) used.add(RocketMqPlan.software());
         used.add("official client: " + MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION));
         return used;

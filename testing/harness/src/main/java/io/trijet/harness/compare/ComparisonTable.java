@@ -10,15 +10,15 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The table of the comparison, its modes as columns; where another product stands beside ours, its line is under
-/// ours, and their ratio under both. A cell that was not tried says so. Pure.
+/// The comparison table, with the modes as columns. If another product is compared, its row is below Trijet's, followed
+/// by their ratio. A cell that was not measured says so. Pure.
 final class ComparisonTable {
     private static final String NOT_TRIED = "not tried";
 
     private ComparisonTable() {}
 
-    /// One line of the table: what it is about, whose it is, and a cell for each mode. `system` is empty if there is
-    /// nothing to tell apart.
+    /// One row of the table: its title, its product, and a cell for each mode. `system` is empty if there is only
+    /// one product.
     record Row(String title, String system, List<String> cells) {
         Row {
             cells = List.copyOf(cells);
@@ -39,7 +39,7 @@ final class ComparisonTable {
             new Topic("write TPS", result -> Figure.THROUGHPUT.text(result.tps()), Figure.THROUGHPUT),
             new Topic("latency P50 / P99 / P99.9 ms", ComparisonTable::latency, Figure.P99),
             new Topic("broker CPU s per million", result -> Figure.CPU.text(result.cpuSecondsPerMillion()), Figure.CPU),
-            new Topic("not acknowledged, nothing broken", ComparisonTable::notAcknowledged),
+            new Topic("not acknowledged, without faults", ComparisonTable::notAcknowledged),
             new Topic(
                     "acknowledged, leader killed midway", result -> crash(result, crash -> "" + crash.acknowledged())),
             new Topic(
@@ -48,19 +48,19 @@ final class ComparisonTable {
                     "duplicated",
                     result -> crash(result, crash -> "" + crash.proof().duplicated())),
             new Topic(
-                    "refused / unknown sends",
+                    "rejected / unknown sends",
                     result -> crash(result, crash -> crash.failed() + " / " + crash.unknown())),
-            new Topic("lost when the disk dies too", ComparisonTable::disk),
+            new Topic("lost when the disk fails too", ComparisonTable::disk),
             new Topic("failover", result -> crash(result, crash -> crash.automatic() ? "automatic" : "manual")),
             new Topic("switch time", result -> crash(result, ComparisonTable::switchTime)),
-            new Topic("what the operator did then", result -> crash(result, ComparisonTable::operator)),
+            new Topic("operator action", result -> crash(result, ComparisonTable::operator)),
             new Topic(
                     "split brain tried",
                     result -> split(result, split -> split.twoWriters() ? "two writers" : "one writer")),
             new Topic(
                     "acknowledged by old / new side",
                     result -> split(result, split -> split.oldSide() + " / " + split.newSide())),
-            new Topic("lost by healing", result -> split(result, split -> "" + split.lost())));
+            new Topic("lost after healing", result -> split(result, split -> "" + split.lost())));
 
     static List<Row> rows(Comparison.Result comparison) {
         var ours = comparison.modes().stream().filter(ModeResult::isOurs).toList();
@@ -182,11 +182,10 @@ final class ComparisonTable {
     /// What one must know to read the ratios.
     private static String footnotes(Comparison.Result comparison) {
         var text =
-                new StringBuilder("ratio: Trijet's figure divided by RocketMQ's, run by run, the median of the runs\n");
+                new StringBuilder("ratio: Trijet's result divided by RocketMQ's, per run; median of the runs\n");
         for (var result : comparison.modes())
             text.append(result.contender().fullLabel() + ": " + result.cluster() + "\n");
         for (var line : comparison.software()) text.append(line + "\n");
-        return text + "load average before the start: " + comparison.machine().loadBefore()
-                + " (above 0.5 others were running)\n";
+        return text + "load average before the start: " + comparison.machine().loadBefore() + " (above 0.5 means other processes were running)\n";
     }
 }

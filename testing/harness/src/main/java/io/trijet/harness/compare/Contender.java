@@ -5,7 +5,7 @@ import io.trijet.harness.cluster.ClusterMode;
 import io.trijet.harness.peer.RocketMqPlan;
 import java.util.Locale;
 
-/// Contestant of the comparison: a product in one mode.
+/// One participant in the comparison: a product in one mode.
 public record Contender(Product product, ClusterMode mode) {
     /// Product whose brokers are compared.
     public enum Product {

@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// An application sends with the official client; half way the leader is killed (SIGKILL). Nobody helps for a while;
-/// then, if the cluster did not help itself, an operator does, and starts the dead node only where no other can take
-/// over. At the end it runs in any case, and every acknowledged message is looked for.
+/// Kills the leader (SIGKILL) halfway through a run of sends by the official client. The cluster is left alone for a
+/// while. If it has not recovered by then, an operator intervenes, and restarts the dead node only if no other can take
+/// over. At the end that node is running in any case, and every acknowledged message is verified.
 public record CrashPass(CrashScene scene, Wish wish) {
     static final String TOPIC = "trijet-compare";
     private static final String PROBE_TOPIC = "trijet-compare-probe";
@@ -57,7 +57,7 @@ public record CrashPass(CrashScene scene, Wish wish) {
         }
     }
 
-    /// The result, and what was acknowledged, for whoever goes on.
+    /// The result, and the acknowledged sends for later passes.
     public record Outcome(Result result, List<Acknowledged> acknowledged) {
         public Outcome {
             acknowledged = List.copyOf(acknowledged);

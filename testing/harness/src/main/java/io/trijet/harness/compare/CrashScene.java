@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/// A cluster whose leader is to be killed under traffic: what `CrashPass` needs of it, whoever made it.
+/// A cluster whose leader is to be killed under load: the operations that `CrashPass` needs, for any product.
 public interface CrashScene {
     /// How it is said that the operator started the dead node: its name and `again` follow.
     String STARTED = "started ";
@@ -105,7 +105,7 @@ public interface CrashScene {
             cluster.awaitSettled();
             return cluster.master()
                     .orElseThrow(
-                            () -> new ClusterException("RocketMQ has no master", "is the machine busy? try again"));
+                            () -> new ClusterException("RocketMQ has no master", "the machine may be overloaded; retry"));
         }
 
         @Override

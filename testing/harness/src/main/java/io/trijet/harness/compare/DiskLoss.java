@@ -7,8 +7,8 @@ import io.trijet.harness.trial.Trial;
 import java.io.IOException;
 import java.util.List;
 
-/// The leader dies together with its disk, at rest; it comes back with an empty one. What of all that was
-/// acknowledged is then still there?
+/// The leader of an idle cluster fails together with its disk, and returns with an empty one. Counts how many
+/// acknowledged messages survive.
 public record DiskLoss(Trial trial) {
     /// Of `acknowledged` messages so many are on no replica, or not on every one.
     public record Result(long acknowledged, long lost) {}

@@ -3,7 +3,7 @@ package io.trijet.harness.compare;
 
 import java.util.Locale;
 
-/// An HTML file that needs nothing else: no script, no font, no picture from elsewhere. Pure.
+/// A self-contained HTML file: no external scripts, fonts or images. Pure.
 public final class HtmlPage {
     private static final String STYLE = """
             :root { color-scheme: light dark; font: 15px/1.5 system-ui, sans-serif; }

@@ -7,12 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Result of one mode. Immutable; as JSON it is the last line of `GET /challenge/level14/benchmark`.
+/// The result of one mode. Immutable; its JSON is the last line of `GET /challenge/level14/benchmark`.
 ///
-/// `system` made the brokers: `trijet` or `rocketmq`. The first figures are the medians of the speed passes, whose own
-/// are in `runs`; `speed` is the pass whose throughput is the median. `acknowledged` to `unknown` are those of the pass
-/// in which the leader was killed midway if there was one; without it `lost` and `duplicated` are null: nothing was
-/// tried that could lose.
+/// `system` is the product: `trijet` or `rocketmq`. The first values are the medians of the speed passes, whose
+/// individual results are in `runs`; `speed` is the pass with the median throughput. `acknowledged` to `unknown` come
+/// from the pass in which the leader was killed midway, if there was one. Without that pass `lost` and `duplicated` are
+/// null, because nothing was tested that could lose messages.
 public record ModeResult(
         String system,
         String mode,

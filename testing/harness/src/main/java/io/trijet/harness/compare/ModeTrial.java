@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/// One mode of one product from beginning to end: how fast it is on one cluster, and on another what mishaps do to what
-/// it acknowledged. There our members talk through relays, which cost what a speed pass would show. Apache RocketMQ,
-/// which it is where its jars are named, does not lose its disk and is not cut off.
+/// Runs one mode of one product: measures performance on one cluster, and the effect of failures on acknowledged
+/// messages on another. Only in the second do Trijet's members connect through relays, whose overhead would show in a
+/// speed pass. The product is Apache RocketMQ if its jars are given; it is not tested for disk loss or partitions.
 public record ModeTrial(ClusterShape shape, Path below, Optional<Path> rocketMq, Wish wish) {
     private static final String PREFIX = "trijet-compare-";
 
@@ -67,18 +67,18 @@ public record ModeTrial(ClusterShape shape, Path below, Optional<Path> rocketMq,
     private Mishaps brokenCluster(Comparison.Listener listener) throws Failure, InterruptedException {
         var contender = contender();
         return Trial.run(Trial.Setup.relayed(shape, below, PREFIX), _ -> {}, trial -> {
-            listener.step(contender, "crash", "the leader is killed midway, and every message looked for afterwards");
+            listener.step(contender, "crash", "killing the leader midway, then verifying every message");
             var crash = new CrashPass(new CrashScene.OwnScene(trial), wish.crash()).run(listener.progress(contender));
-            listener.step(contender, "disk", "the leader dies and its disk with it");
+            listener.step(contender, "disk", "killing the leader and erasing its disk");
             var disk = new DiskLoss(trial).run(crash.acknowledged());
-            listener.step(contender, "split-brain", "the leader is cut off, and both sides are written to");
+            listener.step(contender, "split-brain", "isolating the leader and writing to both sides");
             var split = new SplitBrain(trial).run();
             return new Mishaps(crash.result(), disk, split);
         });
     }
 
     private Mishaps brokenPeer(Path jars, Comparison.Listener listener) throws Failure, InterruptedException {
-        listener.step(contender(), "crash", "the master is killed midway, and every message looked for afterwards");
+        listener.step(contender(), "crash", "killing the master midway, then verifying every message");
         try (var running = RocketMqCluster.start(shape, below, jars)) {
             var crash = new CrashPass(new PeerScene(running), wish.crash()).run(listener.progress(contender()));
             return new Mishaps(crash.result(), null, null);

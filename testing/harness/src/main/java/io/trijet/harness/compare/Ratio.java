@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Ours divided by theirs, in one mode: `throughput` (more is better for us), `p99` and `cpu` (less is). Each round
-/// is one run of ours and the run of theirs that followed it; `median`, `min` and `max` are those of the rounds.
+/// Trijet's result divided by the other product's, in one mode: `throughput` (higher is better for Trijet), `p99` and
+/// `cpu` (lower is better). A round is one run of Trijet and the following run of the other product; `median`, `min`
+/// and `max` are taken over the rounds.
 public record Ratio(
         String mode, String system, String figure, double median, double min, double max, List<Double> rounds) {
     private static final double UNIT = 1_000;

@@ -11,22 +11,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A comparison as one HTML file that needs nothing else: no script, no font, no picture from elsewhere. Pure.
+/// Renders a comparison as one self-contained HTML file: no external scripts, fonts or images. Pure.
 final class ReportPage {
     private ReportPage() {}
 
     static String html(Comparison.Result result) {
         var modes = result.modes();
         var body = new StringBuilder();
-        body.append("<h1>Trijet: the modes beside each other</h1>\n");
+        body.append("<h1>Trijet: comparison of the modes</h1>\n");
         body.append("<p>Every cell was measured in this run: <code>" + HtmlPage.escaped(result.command())
                 + "</code></p>\n");
         body.append(table(result));
-        section(body, "Throughput", "Acknowledged messages per second, nothing broken.", throughput(result));
+        section(body, "Throughput", "Acknowledged messages per second, without faults.", throughput(result));
         section(
                 body,
                 "Latency",
-                "How long a send took at most, for each share of the sends (percent; the axis stretches the end).",
+                "Send latency by percentile (the axis stretches the tail).",
                 latency(result));
         if (modes.stream().anyMatch(mode -> mode.crash() != null))
             section(
@@ -44,8 +44,8 @@ final class ReportPage {
                 .filter(ReportPage::isStartedAgain)
                 .map(mode -> HtmlPage.escaped(label(result, mode)))
                 .toList();
-        return "the dead node stays dead until the end"
-                + (started.isEmpty() ? "." : ", but was started again in " + String.join(", ", started) + ".");
+        return "the killed node stays down until the end"
+                + (started.isEmpty() ? "." : ", but was restarted in " + String.join(", ", started) + ".");
     }
 
     private static boolean isStartedAgain(ModeResult mode) {
@@ -76,7 +76,7 @@ final class ReportPage {
         html.append("</tbody>\n</table>\n");
         if (result.hasPeer())
             html.append(
-                    "<p>A ratio is Trijet's figure divided by RocketMQ's, run by run; the median of the runs.</p>\n");
+                    "<p>A ratio is Trijet's result divided by RocketMQ's, per run; the median of the runs is" + " shown.</p>\n");
         return html.toString();
     }
 
@@ -86,7 +86,7 @@ final class ReportPage {
     }
 
     private static String latency(Comparison.Result result) {
-        var axes = new Chart.Axes("percent of the sends", "ms", ReportPage::percentOfNines);
+        var axes = new Chart.Axes("percentile", "ms", ReportPage::percentOfNines);
         return speed(axes, result, speed -> quantiles(speed.distribution()));
     }
 
@@ -138,20 +138,17 @@ final class ReportPage {
 
     private static String environment(Comparison.Result result) {
         var machine = result.machine();
-        var html = new StringBuilder("<h2>What it ran on</h2>\n<ul>\n");
+        var html = new StringBuilder("<h2>Environment</h2>\n<ul>\n");
         item(html, machine.processors() + " processors, " + machine.system() + ", Java " + machine.java());
-        item(html, "load average before the start: " + machine.loadBefore() + " (above 0.5 others were running)");
+        item(html, "load average before the start: " + machine.loadBefore() + " (above 0.5 means other processes were running)");
         for (var software : result.software()) item(html, software);
         for (var mode : result.modes()) {
             var speed = mode.speed();
             item(
                     html,
-                    label(result, mode) + ": " + mode.cluster() + "; " + speed.client() + " client, " + speed.inFlight()
-                            + " sends in flight, " + speed.messages() + " messages"
-                            + (mode.runs().size() > 1
+                    label(result, mode) + ": " + mode.cluster() + "; " + speed.client() + " client, " + speed.inFlight() + " sends in flight, " + speed.messages() + " messages" + (mode.runs().size() > 1
                                     ? " in each of " + mode.runs().size() + " runs"
-                                    : "") + " of " + speed.sizeBytes()
-                            + " bytes after " + speed.warmupMessages() + " of warm-up");
+                                    : "") + " of " + speed.sizeBytes() + " bytes after " + speed.warmupMessages() + " warm-up messages");
         }
         return html.append("</ul>\n").toString();
     }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/// The figures of one speed pass of several. `notAcknowledged`: sends that came to any other end.
+/// The results of one of several speed passes. `notAcknowledged`: sends with any other outcome.
 public record Run(
         double tps,
         double p50Millis,

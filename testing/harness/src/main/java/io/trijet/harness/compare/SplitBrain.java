@@ -18,8 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// The leader is cut off from all other members, clients still reach both sides and write to both. Where nobody is
-/// elected an operator, who believes the leader dead, promotes one of the others. Then the cut is healed.
+/// Isolates the leader from all other members while clients still reach both sides and write to both. In modes without
+/// elections, an operator who believes the leader dead promotes another node. Then the partition is healed.
 public record SplitBrain(Trial trial) {
     private static final String TOPIC = "trijet-compare-split";
     private static final String OLD_SIDE = "000000000001";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// `trijet bench --compare`: the modes beside each other, every cell measured in the run.
+/// `trijet bench --compare`: the modes side by side, with every cell measured in the run.
 ///
-/// Start with `Comparison` (all modes, one after the other), `ModeTrial` (one mode from beginning to end),
-/// then what happens to its cluster: `CrashPass`, `DiskLoss`, `SplitBrain`.
-/// `ModeResult` is what came of it; `ComparisonTable` and `ReportPage` show it.
+/// Start with `Comparison` (all modes in sequence) and `ModeTrial` (one mode from start to finish), then the failures
+/// applied to its cluster: `CrashPass`, `DiskLoss`, `SplitBrain`. `ModeResult` is the result; `ComparisonTable` and
+/// `ReportPage` display it.
 @NullMarked
 package io.trijet.harness.compare;
 

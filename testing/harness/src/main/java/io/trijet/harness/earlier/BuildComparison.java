@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 
-/// Figures of the present build and those of an earlier commit, round by round, and their ratios. As JSON it is the
-/// answer of `bench --against COMMIT -o json`. Immutable.
+/// The results of the current build and of an earlier commit, per round, and their ratios. Its JSON is the output of
+/// `bench --against COMMIT -o json`. Immutable.
 record BuildComparison(String commit, String command, List<Round> rounds, List<Ratio> ratios) {
     /// One run of each build.
     record Round(BuildFigures present, BuildFigures earlier) {}
@@ -71,9 +71,7 @@ record BuildComparison(String commit, String command, List<Round> rounds, List<R
                             spread(figure, Round::earlier),
                             String.format(Locale.ROOT, "%.2f (%.2f-%.2f)", ratio.median(), ratio.min(), ratio.max())));
         }
-        return command + "\n\n" + table
-                + "\nratio: the present build's figure divided by the earlier one's, round by round:"
-                + " the median, with the smallest and the largest\n"
+        return command + "\n\n" + table + "\nratio: the current build's result divided by the earlier one's, per round: median," + " with minimum and maximum\n"
                 + (isWhole() ? "" : "NOT every message of every run was acknowledged, or delivered\n");
     }
 

@@ -7,8 +7,8 @@ import java.util.OptionalDouble;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// What one run of `bench -o json` or `bench consume -o json` tells, whichever build's it is. `isWhole` is false if
-/// some messages were not acknowledged, or not delivered; only sends have a latency.
+/// The result of one run of `bench -o json` or `bench consume -o json`, from either build. `isWhole` is false if some
+/// messages were not acknowledged or not delivered. Only sends have a latency.
 record BuildFigures(double messagesPerSecond, OptionalDouble p99Millis, double brokerCpuPerMillion, boolean isWhole) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -23,7 +23,7 @@ record BuildFigures(double messagesPerSecond, OptionalDouble p99Millis, double b
                     isWhole);
         } catch (JacksonException e) {
             throw new Failure(
-                    ExitCode.INTERNAL, "a benchmark's answer cannot be read: " + e.getOriginalMessage(), "", e);
+                    ExitCode.INTERNAL, "a benchmark's output cannot be parsed: " + e.getOriginalMessage(), "", e);
         }
     }
 }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Has both builds run the same benchmark in turns, each with its own launcher, clients and nodes. Who begins changes
-/// with each round, so that a machine that gets slower or faster favours neither.
+/// Runs the same benchmark alternately with both builds, each with its own launcher, clients and nodes. The order
+/// changes each round, so that a machine that slows down or speeds up favours neither.
 record BuildRounds(Path present, EarlierBuild earlier, List<String> load, Consumer<String> progress) {
     BuildRounds {
         load = List.copyOf(load);
@@ -47,8 +47,8 @@ record BuildRounds(Path present, EarlierBuild earlier, List<String> load, Consum
         if (code != ExitCode.DONE && code != ExitCode.NO)
             throw new Failure(
                     ExitCode.NO,
-                    "the benchmark of " + checkout + " ended with exit code " + code,
-                    "an earlier build may not have one of these options: leave it away");
+                    "the benchmark of " + checkout + " exited with code " + code,
+                    "the earlier build may not support one of these options: omit it");
         return BuildFigures.of(said, code == ExitCode.DONE);
     }
 }

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/// The sources of a commit in a directory of their own, where its launcher builds them. Kept for later runs.
+/// The sources of a commit in a separate directory, where its launcher builds them. Cached for later runs.
 public record EarlierBuild(Path directory, String commit) {
     /// Of the checkout's repository, in the user's cache. `name` is whatever git understands.
     public static EarlierBuild of(Path checkout, String name) throws Failure, InterruptedException {
@@ -36,9 +36,9 @@ public record EarlierBuild(Path directory, String commit) {
             var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (process.waitFor() == 0) return said;
         } catch (IOException e) {
-            throw new Failure(ExitCode.CONFIGURATION, "git does not start: " + e.getMessage(), "install git", e);
+            throw new Failure(ExitCode.CONFIGURATION, "git could not be started: " + e.getMessage(), "install git", e);
         }
-        throw new Failure(ExitCode.USAGE, checkout + " has no commit '" + name + "'", "git log --oneline lists them");
+        throw new Failure(ExitCode.USAGE, checkout + " has no commit '" + name + "'", "git log --oneline lists the commits");
     }
 
     /// Into a directory beside it, which is renamed once it is whole.
@@ -54,7 +54,7 @@ public record EarlierBuild(Path directory, String commit) {
                 unpack.redirectOutput(new File("/dev/null"));
                 for (var process : ProcessBuilder.startPipeline(List.of(archive, unpack)))
                     if (process.waitFor() != 0)
-                        throw new IOException("git archive or tar ended with " + process.exitValue());
+                        throw new IOException("git archive or tar exited with code " + process.exitValue());
                 Files.move(part, directory, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 if (Files.exists(part)) ClusterDirectory.deleteTree(part);
@@ -62,8 +62,8 @@ public record EarlierBuild(Path directory, String commit) {
         } catch (IOException e) {
             throw new Failure(
                     ExitCode.CONFIGURATION,
-                    "the sources of " + commit + " cannot be kept in " + cache + ": " + e.getMessage(),
-                    "XDG_CACHE_HOME names another place",
+                    "the sources of " + commit + " cannot be cached in " + cache + ": " + e.getMessage(),
+                    "set XDG_CACHE_HOME to use another directory",
                     e);
         }
     }

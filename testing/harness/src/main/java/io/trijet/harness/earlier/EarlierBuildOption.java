@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/// Option `--against COMMIT` of a benchmark: the same command with that commit's own build, in turns with this one.
+/// Option `--against COMMIT` of a benchmark: runs the same command with that commit's build, alternating with the
+/// current one.
 public final class EarlierBuildOption {
     private static final String CHECKOUT = "trijet.checkout";
     private static final String AGAINST = "--against";
@@ -23,12 +24,12 @@ public final class EarlierBuildOption {
             names = AGAINST,
             paramLabel = "COMMIT",
             description = {
-                "measure the build of this commit, too, in turns with the present one, and tell the ratios",
+                "also measure the build of this commit, alternating with the current one, and report the" + " ratios",
                 "(it is built once in ~/.cache/trijet)"
             })
     private Optional<String> commit = Optional.empty();
 
-    @Option(names = ROUNDS, paramLabel = "N", description = "with --against: how often each is measured (default: 3)")
+    @Option(names = ROUNDS, paramLabel = "N", description = "with --against: number of runs of each build (default: 3)")
     private int rounds = 3;
 
     public boolean isAsked() {
@@ -43,7 +44,7 @@ public final class EarlierBuildOption {
             if (load.stream().anyMatch(word -> word.equals(option) || word.startsWith(option + "=")))
                 throw new Failure(
                         ExitCode.USAGE,
-                        AGAINST + " starts a cluster of each build, and measures nothing else",
+                        AGAINST + " starts a cluster of each build, and cannot measure any other cluster",
                         "leave " + option + " away");
         var present = checkout();
         var earlier = EarlierBuild.of(present, commit.orElseThrow());
@@ -67,7 +68,7 @@ public final class EarlierBuildOption {
         var place = System.getProperty(CHECKOUT);
         if (place == null)
             throw new Failure(
-                    ExitCode.USAGE, AGAINST + " needs the project's sources", "use ./trijet of a checkout with git");
+                    ExitCode.USAGE, AGAINST + " needs the project's sources", "run ./trijet from a git checkout");
         return Path.of(place);
     }
 }

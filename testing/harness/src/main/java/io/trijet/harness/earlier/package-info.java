@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// An earlier commit of this project beside the present one, on the same machine. Start with `EarlierBuildOption`.
+/// Compares an earlier commit of this project with the current build, on the same machine. Start with
+/// `EarlierBuildOption`.
 @NullMarked
 package io.trijet.harness.earlier;
 

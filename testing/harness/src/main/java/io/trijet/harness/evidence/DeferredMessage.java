@@ -3,15 +3,15 @@ package io.trijet.harness.evidence;
 
 import java.time.Duration;
 
-/// A message that consumers get later than it was sent, or never: it waits for the end of its transaction, or for its
-/// time.
+/// A message that is delivered later than it was sent, or never: it waits for the end of its transaction, or for its
+/// delivery time.
 ///
-/// `sent` has no place where consumers find it. `delay` is what the sender asked for, zero without a time.
+/// `sent` has no queue offset at which consumers find it. `delay` is the requested delay, or zero if there is none.
 public record DeferredMessage(SentMessage sent, Fate fate, Duration delay) {
-    /// Outcome that the message's sender decided, or was told.
+    /// The outcome that the message's sender decided or was notified of.
     public enum Fate {
         DELIVERED,
-        /// Rolled back, or refused each time that it was sent.
+        /// Rolled back, or rejected on every attempt.
         WITHHELD,
         /// Nobody said whether it is stored.
         OPEN

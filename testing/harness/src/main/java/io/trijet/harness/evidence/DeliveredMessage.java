@@ -3,8 +3,8 @@ package io.trijet.harness.evidence;
 
 import java.util.Optional;
 
-/// One message that a consumer group was given: from which place, which one (empty if its body is not what was sent),
-/// when a leader had stored it by that leader's clock, and when the consumer got it. Both times are of one monotonic
-/// clock.
+/// One delivery to a consumer group: the queue and offset, the message id (empty if the body is not what was sent), the
+/// time at which a leader stored it by that leader's clock, and the time at which the consumer received it. Both times
+/// are from the same monotonic clock.
 public record DeliveredMessage(
         String group, MessagePlace place, Optional<SentMessageId> id, long storedNanos, long atNanos) {}

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 
-/// The messages that every replica must hold by the ledger, ready to be looked up by message and by place.
+/// The messages that every replica must hold according to the ledger, indexed by message and by queue offset.
 public final class Expectation {
     private final List<Acknowledged> entries;
     private final Map<SentMessageId, Integer> byId = new HashMap<>();

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/// Body of a message that the lab sends: text that says which message it is and proves that it is whole.
+/// The body of a message that the lab sends: text that identifies the message and proves its integrity.
 ///
 /// ```
 ///  "trijet " id " " padding … " " crc

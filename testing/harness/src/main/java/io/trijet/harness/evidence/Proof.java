@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The verdict over the replicas: what they hold of what was acknowledged, once all are back and in sync. Of
-/// several the worst counts.
+/// The verdict over the replicas: how many of the acknowledged messages they hold once all are back and in sync. The
+/// worst replica counts.
 ///
-/// `replicasIdentical` is null if only one was looked at.
+/// `replicasIdentical` is null if only one replica was checked.
 public record Proof(
         long lost,
         long duplicated,
@@ -107,7 +107,7 @@ public record Proof(
             try {
                 accounts.put(node, http.replication(node));
             } catch (NodeApiClient.Refused e) {
-                throw new IOException(node.name() + " does not tell how it stands: " + e.detail(), e);
+                throw new IOException(node.name() + " did not report its status: " + e.detail(), e);
             }
         }
         return accounts;

@@ -22,10 +22,10 @@ import org.apache.rocketmq.remoting.protocol.header.PullMessageResponseHeader;
 import org.apache.rocketmq.remoting.protocol.header.namesrv.GetRouteInfoRequestHeader;
 import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
 
-/// Reads a topic back from one particular node, with RocketMQ's own frame and message decoders: an independent
-/// reader.
+/// Reads a topic back from one particular node. It uses RocketMQ's own frame and message decoders, so it is independent
+/// of Trijet's.
 ///
-/// Plain pulls that carry their subscription, no group membership, no waiting at the broker.
+/// It sends plain pulls that carry their subscription, without group membership or long polling.
 public final class ReadBack implements AutoCloseable {
     private static final String GROUP = "lab-verify";
     private static final int CARRIES_SUBSCRIPTION = 4;
@@ -40,12 +40,12 @@ public final class ReadBack implements AutoCloseable {
         client.start();
     }
 
-    /// Hears every message of a queue, in offset order.
+    /// Receives every message of a queue, in offset order.
     public interface Reader {
         void message(QueueName queue, long offset, byte[] body);
     }
 
-    /// One replica, whoever made it.
+    /// One replica, of any product.
     public record Replica(String name, String namesrvAddress, String brokerAddress) {
         public static Replica of(NodePlan node) {
             return new Replica(node.name(), node.namesrvAddress(), node.brokerAddress());
@@ -87,8 +87,7 @@ public final class ReadBack implements AutoCloseable {
                 case ResponseCode.SUCCESS -> {
                     decode(queue, response.getBody(), reader);
                     if (next <= offset)
-                        throw new IOException(node.name() + " gave messages of " + queue + " at " + offset
-                                + " and then sent us back to " + next);
+                        throw new IOException(node.name() + " returned messages of " + queue + " at " + offset + ", but a next offset of " + next);
                     emptyAnswers = 0;
                 }
                 // A node that has lost the topic with its disk holds none of its messages.
@@ -100,7 +99,7 @@ public final class ReadBack implements AutoCloseable {
                 }
                 case ResponseCode.PULL_RETRY_IMMEDIATELY -> {
                     if (++emptyAnswers > EMPTY_ANSWERS_IN_A_ROW) {
-                        throw new IOException(node.name() + " keeps saying 'again' for " + queue + " at " + offset);
+                        throw new IOException(node.name() + " keeps asking for a retry for " + queue + " at " + offset);
                     }
                 }
                 default -> requireSuccess(node, response);
@@ -131,7 +130,7 @@ public final class ReadBack implements AutoCloseable {
             var header = response.decodeCommandCustomHeader(PullMessageResponseHeader.class);
             return Optional.ofNullable(header.getNextBeginOffset()).orElse(0L);
         } catch (RemotingCommandException e) {
-            throw new IOException("pull refused with code " + response.getCode() + ": " + response.getRemark(), e);
+            throw new IOException("pull rejected with code " + response.getCode() + ": " + response.getRemark(), e);
         }
     }
 
@@ -145,7 +144,7 @@ public final class ReadBack implements AutoCloseable {
         try {
             return client.invokeSync(address, request, MILLIS_PER_CALL);
         } catch (RemotingException e) {
-            throw new IOException("no answer from " + address + ": " + e.getMessage(), e);
+            throw new IOException("no response from " + address + ": " + e.getMessage(), e);
         }
     }
 

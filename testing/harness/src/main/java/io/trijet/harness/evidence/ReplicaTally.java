@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Compares what one replica holds with the ledger, message by message. Pure.
 ///
-/// Each queue is told from its first message to its last, in offset order.
+/// Each queue must be supplied from its first message to its last, in offset order.
 public final class ReplicaTally {
     private static final int NAMED_LOST = 10;
 
@@ -52,8 +52,8 @@ public final class ReplicaTally {
         checkOrder(id.get(), queue);
     }
 
-    /// The replica's log has this for that place and does not serve it: a body that is not whole, or at another
-    /// place than the producer was told, stands for nothing.
+    /// The replica's log has this message at that offset but does not serve it. It does not count if the body is
+    /// corrupt, or if the offset differs from the acknowledged one.
     public void unserved(QueueName queue, long offset, Optional<SentMessageId> id) {
         int owed = expectation.at(queue, offset);
         if (owed >= 0 && id.isPresent() && expectation.indexOf(id.get()) == owed) isUnserved[owed] = true;

@@ -4,11 +4,11 @@ package io.trijet.harness.evidence;
 import io.trijet.tools.wire.AckStatus;
 import java.util.Optional;
 
-/// One send of an application, as its client told how it ended.
+/// One send of an application, with the outcome that its client reported.
 ///
-/// `place` is where an acknowledged one was stored, empty otherwise; `brokerId` is the broker's own name for it.
-/// `attempts`: how often the client really sent it. Times are of one monotonic clock. `why`: what the client said of
-/// one that was not acknowledged, else empty.
+/// `place` is where an acknowledged message was stored, and empty otherwise; `brokerId` is the broker's own id for it.
+/// `attempts`: how often the client actually sent it. Times are from one monotonic clock. `why`: the client's error for
+/// an unacknowledged send, otherwise empty.
 public record SentMessage(
         SentMessageId id,
         AckStatus outcome,
@@ -20,8 +20,8 @@ public record SentMessage(
         String why) {
     public static final String TAG_A = "TagA";
 
-    /// A send that ends now, by a client that reports neither places nor attempts. Acknowledged if `failure` is empty;
-    /// else any of the client's tries can have left a copy.
+    /// A send that completes now, from a client that reports neither offsets nor attempts. It is acknowledged if
+    /// `failure` is empty; otherwise any of the client's attempts may have stored it.
     public static SentMessage unplaced(SentMessageId id, long beganNanos, String failure) {
         var outcome = failure.isEmpty() ? AckStatus.ACKNOWLEDGED : AckStatus.UNKNOWN;
         return new SentMessage(id, outcome, Optional.empty(), "", 1, beganNanos, System.nanoTime(), failure);

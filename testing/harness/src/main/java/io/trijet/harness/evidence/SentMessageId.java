@@ -5,8 +5,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/// Identity of a message that the lab or the harness sent: `run` names one call of sendMessage,
-/// `stream` one sender in it that sends one message after the other, `sequence` counts within the stream.
+/// The identity of a message that the lab or the harness sent: `run` identifies one call of sendMessage, `stream` one
+/// sequential sender within it, and `sequence` counts within the stream.
 public record SentMessageId(String run, int stream, int sequence) {
     private static final SecureRandom CHANCE = new SecureRandom();
     private static final Pattern RUN = Pattern.compile("[0-9a-f]{12}");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The check that nothing acknowledged is lost. Start with `Proof` (over all replicas) and `Expectation`.
-/// `SentMessage` and `DeliveredMessage` record what was sent and delivered, `MessageBody` says which message it is,
-/// and `ReadBack` reads what each replica really holds, for `ReplicaTally` to compare. Knows no command and no fault.
+/// Verifies that no acknowledged message is lost. Start with `Proof` (over all replicas) and `Expectation`.
+/// `SentMessage` and `DeliveredMessage` record sends and deliveries, `MessageBody` identifies a message, and `ReadBack`
+/// reads what each replica actually holds, for `ReplicaTally` to compare. Independent of commands and faults.
 @NullMarked
 package io.trijet.harness.evidence;
 

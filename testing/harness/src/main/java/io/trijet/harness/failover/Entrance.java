@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// How the clients of `trijet failover` reach its cluster: through a load balancer, or each node by its own address.
+/// How the clients of `trijet failover` reach its cluster: through a load balancer, or directly at each node's address.
 final class Entrance implements AutoCloseable {
     private static final Duration KNOWN_WITHIN = Duration.ofSeconds(30);
 
@@ -52,7 +52,7 @@ final class Entrance implements AutoCloseable {
         else {
             builtIn = Optional.of(BuiltInBalancer.start(address, plan::nodes, cluster.http()));
             if (!builtIn.get().awaitKnown(plan.nodes(), KNOWN_WITHIN))
-                throw new IOException("the nodes do not tell the load balancer their ports");
+                throw new IOException("the nodes did not report their ports to the load balancer");
         }
         return reachedAt(address.namesrvAddress(), address.grpcEndpoint(), plan);
     }

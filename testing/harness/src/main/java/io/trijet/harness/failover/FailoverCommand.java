@@ -28,22 +28,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet failover`: what a switch to another leader costs, measured again and again.
+/// `trijet failover`: measures the cost of a leader change over repeated trials.
 @Command(
         name = "failover",
         header = "Measure what a failover costs clients",
         description = {
-            "Strikes the busiest leader of a raft cluster of its own, again and again, while the unmodified official",
-            "client sends and consumes with its default settings; measures the outage and reads everything back.",
-            "A trial ends when the consumer is back at the struck queues: without --restart that takes the client's",
-            "next route poll, up to 30 s, unless there is --one-address.",
-            "Progress on standard error. Exit code 0: nothing acknowledged was lost, reordered, different between",
-            "replicas or skipped by the consumer, and one leader per term; 1: not, no trial counted, or one could not",
+            "Repeatedly injects a fault into the busiest leader of a temporary raft cluster while" + " the unmodified official client sends and consumes with its default settings. Measures" + " the outage and reads all messages back.",
+            "A trial ends when the consumer has resumed on the affected queues. Without --restart or" + " --one-address, that takes until the client's next route poll, up to 30 s.",
+            "Progress goes to standard error. Exit code 0 if no acknowledged message was lost," + " reordered, different between replicas or skipped by the consumer, and every term had" + " one leader.",
+            "Exit code 1 otherwise, or if no trial counted, or if a trial could not",
             "be finished."
         })
 public final class FailoverCommand implements Callable<Integer> {
     private static final int MOST_TRIALS = 1_000;
-    private static final String HINT = "./trijet failover --help explains them";
+    private static final String HINT = "see ./trijet failover --help";
 
     @Mixin
     private Output output = new Output();
@@ -53,9 +51,7 @@ public final class FailoverCommand implements Callable<Integer> {
             required = true,
             paramLabel = "FAULT",
             description = {
-                "kill (kill -9), pause (SIGSTOP), rolling (all nodes restarted one by one), late (it answers the",
-                "other nodes 100 ms late), late-fsync (its fsync takes 100 ms more; needs root and strace),",
-                "one-of-three-zones (it goes dark), or larger-of-two-zones (it goes dark, and trijet recover follows)"
+                "kill (kill -9), pause (SIGSTOP), rolling (restart all nodes one by one), late (delay" + " its traffic to the other nodes by 100 ms), late-fsync (delay its fsyncs by 100 ms;" + " needs root and strace), one-of-three-zones (zone outage), or larger-of-two-zones (zone" + " outage, followed by trijet recover)"
             })
     private FailoverFault fault = FailoverFault.KILL;
 
@@ -68,61 +64,60 @@ public final class FailoverCommand implements Callable<Integer> {
     @Option(
             names = {"--broker-names", "--groups"},
             paramLabel = "N",
-            description = "broker names of the cluster (default: as up)")
+            description = "number of broker names (default: the same as trijet up)")
     private Optional<Integer> groups = Optional.empty();
 
     @Option(
             names = "--threads",
             paramLabel = "T",
-            description = "threads that each send one message after the other (default: ${DEFAULT-VALUE})")
+            description = "number of threads that send synchronously (default: ${DEFAULT-VALUE})")
     private int threads = 8;
 
     @Option(
             names = "--send-pause",
             paramLabel = "MILLIS",
-            description = "pause of a thread after each message, which leaves the machine some air"
-                    + " (default: ${DEFAULT-VALUE})")
+            description = "pause of each thread after a message, so that the machine is not saturated (default:" + " ${DEFAULT-VALUE})")
     private long sendPauseMillis = 2;
 
     @Option(
             names = "--poll-name-server",
             paramLabel = "MILLIS",
-            description = "the client's interval between two route polls (default: the client's own, 30 s)")
+            description = "the client's route poll interval (default: the client's own, 30 s)")
     private Optional<Integer> pollNameServer = Optional.empty();
 
-    @Option(names = "--restart", description = "kill: start the dead node again at once, not only after the trial")
+    @Option(names = "--restart", description = "with kill: restart the node immediately instead of after the trial")
     private boolean restart;
 
     @Option(
             names = "--pause-seconds",
             paramLabel = "S",
-            description = "pause: for how long (default: ${DEFAULT-VALUE})")
+            description = "with pause: duration of the pause (default: ${DEFAULT-VALUE})")
     private long pauseSeconds = 60;
 
-    @Option(names = "--watchdog", description = "pause: a watchdog kills the hung node, and it is started again")
+    @Option(names = "--watchdog", description = "with pause: let a watchdog kill and restart the hung node")
     private boolean watchdog;
 
     @Option(
             names = "--observe-seconds",
             paramLabel = "S",
-            description = "how long to send on after the fault, at least (default: ${DEFAULT-VALUE})")
+            description = "minimum time to keep sending after the fault (default: ${DEFAULT-VALUE})")
     private long observeSeconds = 8;
 
     @Option(
             names = "--one-address",
             paramLabel = "BALANCER",
-            description = "clients come through a load balancer: builtin, haproxy, or none (default)")
+            description = "connect clients through a load balancer: builtin, haproxy, or none (default)")
     private Entrance.Kind balancer = Entrance.Kind.NONE;
 
     @Option(
             names = "--all-clients",
-            description = "also measure an ordered producer, push, ordered and POP consumers, and clients of version 5")
+            description = "also measure an ordered producer, push, ordered and POP consumers, and version 5 clients")
     private boolean allClients;
 
     @Option(
             names = "--clients-pause",
             paramLabel = "MILLIS",
-            description = "--all-clients: pause of their producers after each message (default: ${DEFAULT-VALUE})")
+            description = "with --all-clients: pause of those producers after each message (default:" + " ${DEFAULT-VALUE})")
     private long clientsPauseMillis = 20;
 
     @Mixin
@@ -174,7 +169,7 @@ public final class FailoverCommand implements Callable<Integer> {
             return trial.run(number);
         } catch (ClusterException e) {
             isFinished = false;
-            return TrialResult.voided(number, "it could not be finished: " + e.getMessage());
+            return TrialResult.voided(number, "it could not be completed: " + e.getMessage());
         }
     }
 
@@ -185,19 +180,19 @@ public final class FailoverCommand implements Callable<Integer> {
 
     private FailoverTrial.Settings settings() {
         if (trials < 1 || trials > MOST_TRIALS)
-            throw new IllegalArgumentException("--trials is 1 to " + MOST_TRIALS + ", not " + trials);
-        if (threads < 1 || threads > 128) throw new IllegalArgumentException("--threads is 1 to 128, not " + threads);
+            throw new IllegalArgumentException("--trials must be 1 to " + MOST_TRIALS + ", was " + trials);
+        if (threads < 1 || threads > 128) throw new IllegalArgumentException("--threads must be 1 to 128, was " + threads);
         if (fault == FailoverFault.LATE_FSYNC && !Prerequisite.STRACE.isMet())
             throw new IllegalArgumentException("--fault late-fsync needs " + Prerequisite.STRACE.text());
         if (sendPauseMillis < 0 || clientsPauseMillis < 0 || pauseSeconds < 1 || observeSeconds < 1)
             throw new IllegalArgumentException(
-                    "--send-pause and --clients-pause are at least 0, --pause-seconds and --observe-seconds at least 1");
+                    "--send-pause and --clients-pause must be at least 0, --pause-seconds and" + " --observe-seconds at least 1");
         if (!fault.settings().isEmpty() && nodes != 3)
             throw new IllegalArgumentException("--fault " + fault + " needs --nodes 3");
         if (restart && fault != FailoverFault.KILL)
-            throw new IllegalArgumentException("--restart belongs to --fault kill");
+            throw new IllegalArgumentException("--restart requires --fault kill");
         if (watchdog && fault != FailoverFault.PAUSE)
-            throw new IllegalArgumentException("--watchdog belongs to --fault pause");
+            throw new IllegalArgumentException("--watchdog requires --fault pause");
         var poll = pollNameServer.map(OptionalInt::of).orElse(OptionalInt.empty());
         return new FailoverTrial.Settings(
                 fault,
@@ -212,16 +207,14 @@ public final class FailoverCommand implements Callable<Integer> {
     private static String line(TrialResult result) {
         if (!result.counts()) return "trial " + result.trial() + " is void: " + result.voided();
         var why = result.failedSends() == 0 ? "" : " (" + result.firstError() + ")";
-        return "trial " + result.trial() + ": gap " + result.longestGapMillis() + " ms, failed sends "
-                + result.failedSends() + why + ", groups " + result.groups() + ", phases " + result.phases() + ", lost "
-                + result.proof().lost() + ", " + result.consumer()
+        return "trial " + result.trial() + ": gap " + result.longestGapMillis() + " ms, failed sends " + result.failedSends() + why + ", broker names " + result.groups() + ", phases " + result.phases() + ", lost " + result.proof().lost() + ", " + result.consumer()
                 + (result.allClients().longestGapMillis().isEmpty() ? "" : ", " + result.allClients())
                 + (result.latencies() == null ? "" : ", " + result.latencies());
     }
 
     private String client() {
         return "official client, " + threads + " threads, pause " + sendPauseMillis + " ms, route polls "
-                + pollNameServer.map(millis -> "every " + millis + " ms").orElse("as by default")
+                + pollNameServer.map(millis -> "every " + millis + " ms").orElse("at the default interval")
                 + (balancer == Entrance.Kind.NONE
                         ? ""
                         : ", one address (" + balancer.name().toLowerCase(Locale.ROOT) + ")");

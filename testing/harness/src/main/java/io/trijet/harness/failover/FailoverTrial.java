@@ -27,8 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.rocketmq.client.consumer.MessageSelector;
 
-/// One fault from beginning to end: a cluster at rest, an application that sends, the fault, what it cost,
-/// everyone back, and everything read back. One thread.
+/// One failover trial: settles the cluster, starts a sending application, injects the fault, measures its cost,
+/// restores all nodes, and reads all messages back. Single-threaded.
 final class FailoverTrial {
     private static final String PROBE_TOPIC = "failover-probe";
     private static final int QUEUES = 4;
@@ -95,9 +95,9 @@ final class FailoverTrial {
                 return TrialResult.voided(number, "nothing was acknowledged before the fault: " + traffic.firstError());
             var groups = cluster.plan().groups();
             if (!Polling.until(CONSUMER_IS_BACK_WITHIN, POLL, () -> consumption.hasHeardOf(groups)))
-                return TrialResult.voided(number, "the consumer did not get messages of every group before the fault");
+                return TrialResult.voided(number, "the consumer did not receive messages from every broker name before the fault");
             var stuck = others.awaitWorking(CONSUMER_IS_BACK_WITHIN);
-            if (!stuck.isEmpty()) return TrialResult.voided(number, "these did not work before the fault: " + stuck);
+            if (!stuck.isEmpty()) return TrialResult.voided(number, "these clients made no progress before the fault: " + stuck);
             var taking = new Taking(number, topic, traffic, consumption, others);
             return settings.fault() == FailoverFault.ROLLING ? rolling(taking) : struck(taking);
         }
@@ -111,8 +111,8 @@ final class FailoverTrial {
             ConsumingApplication consumption,
             OtherClients others) {}
 
-    /// Waits, not for ever, until every group is back with the node that is preferred to lead it: so that
-    /// trials begin alike, and no planned hand-over falls into one.
+    /// Waits, up to a timeout, until every shard is back with its preferred leader, so that all trials start alike
+    /// and no planned leadership transfer occurs during one.
     private void awaitBalanced() throws InterruptedException {
         Polling.until(BALANCED_WITHIN, POLL, this::isBalanced);
     }
@@ -140,8 +140,8 @@ final class FailoverTrial {
             return TrialResult.voided(
                     taking.number(),
                     groups.isEmpty()
-                            ? "nobody led a group when the fault was due"
-                            : "the fault did not bite: " + name + " went on");
+                            ? "no node was a leader when the fault was due"
+                            : "the fault had no effect: " + name + " kept running");
         }
         var live = cluster.plan().nodes().stream()
                 .filter(node -> !fault.nodes().contains(node))

@@ -7,9 +7,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The median time of the acknowledged sends to some broker names: before a fault, and from 10 s after it on. Pure.
+/// The median latency of acknowledged sends to some shards: before a fault, and from 10 s after it. Pure.
 ///
-/// -1 where there was no such send.
+/// A value is -1 if there was no such send.
 record Latencies(double beforeMillis, double afterMillis) {
     static final Duration AFTER = Duration.ofSeconds(10);
 

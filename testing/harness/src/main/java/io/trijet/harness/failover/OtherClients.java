@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The clients of `--all-clients` in one trial; without that option there are none. One thread.
+/// The clients of `--all-clients` in one trial; without that option there are none. Single-threaded.
 record OtherClients(Trial trial, String topic, Optional<EveryKindOfClient> clients, Duration pause)
         implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);

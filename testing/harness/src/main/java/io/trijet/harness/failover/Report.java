@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// All trials of one run. As JSON it is the answer of `trijet failover -o json`.
+/// All trials of one run. Its JSON is the output of `trijet failover -o json`.
 record Report(String command, String cluster, String client, List<TrialResult> trials, Summary summary) {
     /// Summary of the trials that count. A duration is -1 where none was measured.
     record Summary(
@@ -108,9 +108,9 @@ record Report(String command, String cluster, String client, List<TrialResult> t
         text.append(Histogram.of("longest gap without any acknowledged send", gaps(counted)));
         var firsts = firstAcks(counted);
         if (!firsts.isEmpty())
-            text.append("\n" + Histogram.of("first acknowledgement of a struck group through a live node", firsts));
+            text.append("\n" + Histogram.of("first acknowledgement from an affected broker name through a live node", firsts));
         text.append("\n"
-                + Histogram.of("longest gap of a consumer on the struck groups' queues", consumerGaps(counted)) + "\n"
+                + Histogram.of("longest consumer gap on the affected broker names' queues", consumerGaps(counted)) + "\n"
                 + consumers(counted));
         text.append(byName(
                 "CLIENT'S LONGEST GAP",
@@ -119,8 +119,7 @@ record Report(String command, String cluster, String client, List<TrialResult> t
                         .toList()));
         if (counted.stream()
                 .anyMatch(trial -> !trial.allClients().longestGapMillis().isEmpty()))
-            text.append("failed sends of these: "
-                    + counted.stream()
+            text.append("failed sends of these clients: " + counted.stream()
                             .mapToLong(trial -> trial.allClients().failedSends())
                             .sum() + "\n");
         for (var trial : counted)
@@ -199,7 +198,7 @@ record Report(String command, String cluster, String client, List<TrialResult> t
                 + ", consumer's longest gap " + summary.longestConsumerGapMillis() + " ms (median "
                 + summary.medianConsumerGapMillis() + "), redelivered " + summary.redelivered() + ", skipped "
                 + summary.skipped() + ": "
-                + (summary.sound() ? "nothing that was promised was broken" : "NOT SOUND") + "\n";
+                + (summary.sound() ? "all guarantees held" : "NOT SOUND") + "\n";
     }
 
     /// Histogram of durations, as bars for people. Pure.

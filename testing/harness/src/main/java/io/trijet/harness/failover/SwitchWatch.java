@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Collects what the nodes report about the failover of one broker name after a fault. One thread.
+/// Collects the nodes' reports about the failover of one shard after a fault. Single-threaded.
 final class SwitchWatch {
     private final TemporaryCluster cluster;
     private final Fault fault;
@@ -30,7 +30,7 @@ final class SwitchWatch {
             cluster.replication(node)
                     .flatMap(account -> account.group(group))
                     .ifPresent(row -> accounts.add(new SwitchTimes.Account(node.name(), row)));
-        // An election may have to be repeated, and a later term may be a hand-over back.
+        // An election may have to be repeated, and a later term may be a transfer back to the preferred leader.
         var term = firstTerm(accounts, "safe").or(() -> firstTerm(accounts, "leads"));
         if (term.isEmpty()) return;
         // What was seen of a leader that never came to acknowledge is not mixed with the next one's.

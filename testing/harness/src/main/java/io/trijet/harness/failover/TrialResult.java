@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Result of one trial. As JSON it is an element of `trials`.
+/// The result of one trial. Its JSON is an element of `trials`.
 ///
-/// `voided` says why the trial shows nothing, and is empty for one that counts. `longestGapMillis`: no send at all
-/// was acknowledged for so long, from the fault on. `groups`: those that the node led which was struck.
-/// `failedUnderWay`: of the failed sends, those that had begun before the client could notice the fault.
-/// `latencies`: of the sends to these groups, if the node was made slow; else absent (null).
+/// `voided` says why the trial is invalid, and is empty for one that counts. `longestGapMillis`: the longest time after
+/// the fault without any acknowledged send. `groups`: the shards that the affected node led. `failedUnderWay`: the
+/// failed sends that began before the client could notice the fault. `latencies`: those of the sends to these shards if
+/// the node was slowed down, otherwise null.
 record TrialResult(
         int trial,
         String voided,

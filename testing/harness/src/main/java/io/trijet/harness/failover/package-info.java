@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/// `trijet failover`: what a switch to another leader costs the clients, measured with faults on a cluster of its own
-/// under the unmodified official client.
+/// `trijet failover`: measures what a leader change costs clients, by injecting faults into a temporary cluster under
+/// load from the unmodified official client.
 ///
-/// Start with `FailoverCommand`, `FailoverTrial` (one fault from beginning to end) and `Report`.
+/// Start with `FailoverCommand`, `FailoverTrial` (one fault from start to finish) and `Report`.
 @NullMarked
 package io.trijet.harness.failover;
 

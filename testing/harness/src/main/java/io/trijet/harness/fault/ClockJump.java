@@ -14,7 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// The wall clock of one node jumps; its monotonic clock goes on. The node was started by `command`.
+/// Steps the wall clock of one node; its monotonic clock is unaffected. The node must have been started by `command`.
 public final class ClockJump {
     private static final Duration JUMP = Duration.ofHours(1);
     private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+[+-]\\d{4}");
@@ -22,9 +22,9 @@ public final class ClockJump {
 
     private ClockJump() {}
 
-    /// How to start a node whose wall clock can be set: `libfaketime` reads the file `CONFIGURATION.clock`
-    /// once a second. Its mending of waits on the monotonic clock, which glibc needs no more, makes a JVM wait
-    /// too long each time, and is off. `directory` is where the script goes that says so.
+    /// The command that starts a node whose wall clock can be set: `libfaketime` reads the file
+    /// `CONFIGURATION.clock` once a second. Its workaround for waits on the monotonic clock is disabled: glibc no
+    /// longer needs it, and it makes every wait in a JVM too long. The wrapper script is written to `directory`.
     public static NodeCommand command(NodeCommand usual, Path directory) throws IOException {
         Files.createDirectories(directory);
         var script = Files.createTempFile(directory, "trijet-node-", ".sh");
@@ -62,7 +62,7 @@ public final class ClockJump {
         var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         var said = ShortProcess.require(jcmd, Long.toString(stage.process(node).pid()), "VM.uptime", "-date");
         var date = DATE.matcher(said);
-        if (!date.find()) throw new IOException(node.name() + " says no date: " + said);
+        if (!date.find()) throw new IOException(node.name() + " did not return a date: " + said);
         return Instant.from(ISO.parse(date.group()));
     }
 }

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Faults of a node's connections and files: more clients than it has room for, and clients that never finish
-/// what they begin to say.
+/// Faults of a node's connections and file descriptors: more clients than it can accept, and clients that never finish
+/// a frame.
 final class ConnectionFaults {
     private static final String COMPLAINT = "Too many open files";
     /// What a node keeps for itself (`files-kept`), and a hundred clients.
@@ -52,7 +52,7 @@ final class ConnectionFaults {
         return new Injection(
                 () -> {
                     int standing = strangers.standing();
-                    stage.tell(standing + " of " + CROWD + " strangers were let in");
+                    stage.tell(standing + " of " + CROWD + " extra connections were accepted");
                     return strangers.open().size() == CROWD && standing < FEW_FILES;
                 },
                 () -> {
@@ -68,7 +68,7 @@ final class ConnectionFaults {
         return new Injection(
                 () -> {
                     int standing = strangers.standing();
-                    stage.tell(standing + " of " + HALF_FRAMES + " half frames still wait for their end");
+                    stage.tell(standing + " of " + HALF_FRAMES + " connections with a partial frame are still open");
                     return standing > HALF_FRAMES / 2;
                 },
                 strangers::leave);
@@ -93,7 +93,7 @@ final class ConnectionFaults {
                     connection.say(HALF);
                 }
             } catch (IOException e) {
-                // `open` tells.
+                // The caller sees the failure from the size of `open`.
             }
             return new Strangers(open);
         }

@@ -9,37 +9,37 @@ import java.util.Set;
 
 /// Kinds of faults.
 public enum FaultKind {
-    KILL("kill -9, started again when healed"),
+    KILL("kill -9; restarted when healed"),
     PAUSE("SIGSTOP until healed"),
-    DARK("silent as without power: SIGSTOP, and killed and started again when healed"),
-    STORM("kill -9 and started again at once, five times in a row"),
-    STARVE("runs 10 ms in each 100 ms, as with a tenth of a core"),
-    BUSY("30 processes that compute without a break beside the nodes"),
-    QUOTA("each node runs 20 ms in each 100 ms, as with a fifth of a core"),
+    DARK("silent as in a power failure: SIGSTOP, then killed and restarted when healed"),
+    STORM("kill -9 and immediate restart, five times in a row"),
+    STARVE("runs 10 ms of every 100 ms, as with a tenth of a core"),
+    BUSY("30 CPU-bound processes compete with the nodes"),
+    QUOTA("each node runs 20 ms of every 100 ms, as with a fifth of a core"),
     LITTLE_MEMORY(
-            "may have 1 MiB more than it has: the kernel takes pages back all the time, or ends it",
+            "memory limited to 1 MiB above its usage: the kernel constantly reclaims pages, or kills" + " it",
             Prerequisite.CGROUP),
-    NO_FILES("may open no further file and no socket, and strangers knock"),
-    FEW_FILES("may open 612 files and sockets, and a thousand strangers knock"),
+    NO_FILES("cannot open any more files or sockets, while extra clients connect"),
+    FEW_FILES("limited to 612 open files and sockets, while a thousand extra clients connect"),
     HALF_FRAMES("5,000 connections, each with half a frame"),
     WIPE("kill -9, and the disk replaced by an empty one"),
-    ISOLATE("neither heard by the other members nor hears them; clients still reach it"),
-    PART("one link cut: the node and the next one do not hear each other, the third hears both"),
-    MUTE("hears the other members, and is not heard by them"),
-    DEAF("heard by the other members, and hears none of them"),
-    FLAP("isolated and joined again, every 0.7 s"),
-    DELAY("each piece it says to the other members, or hears from them, comes 150 ms late"),
-    LATE("what it says to the other members comes 100 ms late"),
-    LAG("each piece it hears from the other members comes 1 s late: a slow follower"),
-    LOSS("at 5 % of the pieces that members exchange the connection breaks"),
-    ROT_OLD("one bit flipped in each of three records of each group's oldest segment, while it is down"),
-    ROT_NEW("one bit flipped in the middle of the segment that each group writes, while it is down"),
-    ROT_LIVE("one bit flipped in each group's oldest segment, while it runs"),
-    DELETE_SEGMENT("each group's oldest segment deleted, while it is down"),
+    ISOLATE("can neither send to nor receive from the other members; clients still reach it"),
+    PART("one link cut: the node and the next one cannot reach each other, the third reaches both"),
+    MUTE("receives from the other members, but cannot send to them"),
+    DEAF("sends to the other members, but receives nothing from them"),
+    FLAP("isolated and reconnected every 0.7 s"),
+    DELAY("each chunk to or from the other members is delayed by 150 ms"),
+    LATE("its traffic to the other members is delayed by 100 ms"),
+    LAG("each chunk from the other members is delayed by 1 s: a slow follower"),
+    LOSS("the connection breaks on 5 % of the chunks that members exchange"),
+    ROT_OLD("one bit flipped in each of three records of each broker name's oldest segment, while it" + " is down"),
+    ROT_NEW("one bit flipped in the middle of each broker name's active segment, while it is down"),
+    ROT_LIVE("one bit flipped in each broker name's oldest segment, while it runs"),
+    DELETE_SEGMENT("each broker name's oldest segment deleted, while it is down"),
     DELETE_INDEX("queue and key indexes and checkpoints deleted, while it is down"),
-    SLOW_FSYNC("every fsync takes 300 ms more", Prerequisite.STRACE),
-    LATE_FSYNC("every fsync takes 100 ms more", Prerequisite.STRACE),
-    HANG_FSYNC("every fsync takes 6 s more", Prerequisite.STRACE),
+    SLOW_FSYNC("every fsync takes 300 ms longer", Prerequisite.STRACE),
+    LATE_FSYNC("every fsync takes 100 ms longer", Prerequisite.STRACE),
+    HANG_FSYNC("every fsync takes 6 s longer", Prerequisite.STRACE),
     FAIL_FSYNC("every fsync fails with EIO", Prerequisite.STRACE),
     FREEZE_DISK("every write to its disk hangs, as while a volume snapshot is taken (fsfreeze)", Prerequisite.VOLUME),
     FULL_DISK("no space left on its disk, until healed", Prerequisite.VOLUME),
@@ -89,7 +89,7 @@ public enum FaultKind {
         return this == BUSY || this == QUOTA;
     }
 
-    /// It takes away what the node had: another copy must be whole while it lasts.
+    /// True if the fault destroys the node's data, so another replica must stay intact while it lasts.
     public boolean takesACopy() {
         return this == WIPE || (mayEndNode() && this != LITTLE_MEMORY && this != NO_FILES);
     }

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// The cluster that faults are done to, and what puts it back on its feet. One thread.
+/// The cluster that faults are injected into, and the operations that restore it. Single-threaded.
 public final class FaultScene implements AutoCloseable {
     private static final Duration SETTLES_WITHIN = Duration.ofMinutes(2);
     private static final Duration LED_WITHIN = Duration.ofSeconds(5);
@@ -121,7 +121,7 @@ public final class FaultScene implements AutoCloseable {
         if (cluster.plan().mode().electsLeaders()) return Optional.empty();
         isMasterReplaced = true;
         var promoted = promoteBestOf(cluster.plan().others(former));
-        tell("operator: " + promoted.map(node -> node + " promoted").orElse("nobody could be promoted")
+        tell("operator: " + promoted.map(node -> node + " promoted").orElse("no node could be promoted")
                 + " in place of " + former.name());
         return promoted;
     }
@@ -163,7 +163,7 @@ public final class FaultScene implements AutoCloseable {
     private void noteCrash(NodePlan node) {
         var process = cluster.process(node);
         if (process.state() != NodeProcess.State.CRASHED) return;
-        var what = node.name() + " ended by itself with code " + process.exitCode();
+        var what = node.name() + " exited unexpectedly with code " + process.exitCode();
         tell(what);
         if (!mayEnd.contains(node.name())) crashes.add(what);
     }
@@ -178,7 +178,7 @@ public final class FaultScene implements AutoCloseable {
         return List.copyOf(crashes);
     }
 
-    /// Starts whoever does not run, and waits until each group has a leader and everyone is in sync.
+    /// Starts the nodes that are not running, and waits until each shard has a leader and all replicas are in sync.
     public void settle() throws ClusterException, InterruptedException {
         long began = System.nanoTime();
         long started = began;
@@ -188,7 +188,7 @@ public final class FaultScene implements AutoCloseable {
             long now = System.nanoTime();
             if (now - began > SETTLES_WITHIN.toNanos())
                 throw new ClusterException(
-                        "the cluster is not at rest " + SETTLES_WITHIN.toSeconds() + " s after all was healed: "
+                        "the cluster has not settled " + SETTLES_WITHIN.toSeconds() + " s after all faults were healed: "
                                 + standing(),
                         "the nodes' logs are in " + cluster.path());
             if (now - started > RESTS_BEFORE_RESTART.toNanos()) {
@@ -213,7 +213,7 @@ public final class FaultScene implements AutoCloseable {
     private void promoteBest() throws InterruptedException {
         if (cluster.plan().mode().electsLeaders()) return;
         isMasterReplaced = true;
-        tell("operator: nobody leads; " + promoteBestOf(cluster.plan().nodes()).orElse("nobody") + " promoted");
+        tell("operator: no leader; " + promoteBestOf(cluster.plan().nodes()).orElse("nobody") + " promoted");
     }
 
     private String standing() throws InterruptedException {

@@ -3,7 +3,8 @@ package io.trijet.harness.fault;
 
 import java.util.Locale;
 
-/// Nodes that a fault strikes: who leads the first group then, the first or the second of the others, or all at once.
+/// The nodes that a fault targets: the current leader of the first shard, the first or second of the other nodes, or
+/// all nodes.
 public enum FaultTarget {
     LEADER,
     FOLLOWER,

@@ -6,11 +6,11 @@ import io.trijet.harness.cluster.NodePlan;
 import java.io.IOException;
 import java.util.List;
 
-/// A fault that was done to particular nodes. For one thread.
+/// A fault that was injected into particular nodes. Single-threaded.
 ///
-/// `hasBitten`: whether it did what it was meant to do, as far as can be seen from outside; asked before it
-/// is healed. A run in which a fault did not bite proves nothing. `heal`, once, undoes it, and starts nodes
-/// that ended by it; they may have to catch up.
+/// `hasBitten` says whether the fault had its intended effect, as far as is visible from outside; it is called before
+/// healing. A run in which a fault had no effect proves nothing. `heal` is called once: it reverts the fault and
+/// restarts the nodes that it terminated, which may then have to catch up.
 public record Injection(Check hasBitten, Work heal) {
     /// A look at the nodes.
     public interface Check {

@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Members do not hear each other, or late, or their connections break.
+/// Network faults between members: partitions, delays and broken connections.
 final class LinkFault {
     private static final Duration FLAPS_EVERY = Duration.ofMillis(700);
     private static final Setting LATE = Setting.late(150);
@@ -37,7 +37,7 @@ final class LinkFault {
             VERY_LATE,
             FaultKind.LOSS,
             LOSSY);
-    /// They concern what the node says, or what it hears.
+    /// The kinds that affect the node's outgoing traffic, and those that affect its incoming traffic.
     private static final Set<FaultKind> SPEAKING =
             EnumSet.of(FaultKind.ISOLATE, FaultKind.FLAP, FaultKind.DELAY, FaultKind.LATE, FaultKind.MUTE);
 
@@ -68,7 +68,7 @@ final class LinkFault {
         boolean isPair = (says && direction.to().equals(next))
                 || (hears && direction.from().equals(next));
         var setting = SETTINGS.get(kind);
-        if (setting == null) throw new IllegalArgumentException(kind + " is nothing of the network's");
+        if (setting == null) throw new IllegalArgumentException(kind + " is not a network fault");
         boolean isConcerned = (says && SPEAKING.contains(kind))
                 || (hears && HEARING.contains(kind))
                 || (isPair && kind == FaultKind.PART)

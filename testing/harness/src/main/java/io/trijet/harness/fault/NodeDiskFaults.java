@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Faults of a node's disk: what is on it changes or is gone, it is full, slow, or hangs.
+/// Faults of a node's disk: corrupted or deleted files, and a full, slow or hanging disk.
 final class NodeDiskFaults {
     private static final List<String> DERIVED = List.of("queues", "keys", "checkpoints");
     private static final Map<FaultKind, Integer> FSYNC_MILLIS =
@@ -30,8 +30,8 @@ final class NodeDiskFaults {
 
     private NodeDiskFaults() {}
 
-    /// Bits that change on the disk. A node that is down reads them when it starts, one that runs shares the
-    /// page cache with whoever changes them. An old segment needs a younger one beside it.
+    /// Flips bits on disk. A stopped node reads them at startup; a running node sees them through the shared page
+    /// cache. An old segment exists only if there is a newer one.
     static Injection rot(FaultScene stage, FaultKind kind, NodePlan node)
             throws ClusterException, IOException, InterruptedException {
         if (kind != FaultKind.ROT_LIVE) stage.process(node).kill();
@@ -171,7 +171,7 @@ final class NodeDiskFaults {
         moveToOwnVolume(stage, node, thaw);
         for (var group : led) giveBack(stage, node, group);
         var leads = leaders.ledBy(List.of(node)).keySet();
-        // Noted first: whoever ends this process in between must not leave it frozen.
+        // Set first, so that an exit of this process in between does not leave the file system frozen.
         isFrozen.set(true);
         try {
             ShortProcess.require("fsfreeze", "--freeze", node.data().toString());
@@ -179,7 +179,7 @@ final class NodeDiskFaults {
             isFrozen.set(false);
             throw e;
         }
-        stage.tell(node.name() + ": its file system is frozen, it leads " + leads);
+        stage.tell(node.name() + ": its file system is frozen; it is the leader of " + leads);
         return new Injection(() -> stage.countInLog(node, "event loop blocked") > 0, () -> {
             thaw.run();
             stage.start(node);
@@ -196,7 +196,7 @@ final class NodeDiskFaults {
         try {
             stage.cluster().http().transfer(leader, group, node.name(), TRANSFERS_WITHIN);
         } catch (NodeApiClient.Refused e) {
-            stage.tell(group + " is not given back to " + node.name() + ": " + e.detail());
+            stage.tell(group + " was not transferred back to " + node.name() + ": " + e.detail());
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// Faults of a node's process: it dies, hangs, or is short of processor time or memory.
+/// Faults of a node's process: it crashes, hangs, or is short of CPU time or memory.
 final class ProcessFaults {
     private static final List<Long> LIVES_MILLIS = List.of(200L, 1_500L, 700L, 3_000L, 1_000L);
     /// Stops a process and lets it go on, and ends with it.
@@ -120,7 +120,7 @@ final class ProcessFaults {
     /// The kernel's own quota where cgroup v1 has a `cpu` controller that may be written, else signals.
     static Injection quota(FaultScene stage, List<NodePlan> nodes) throws IOException {
         boolean isKernels = Prerequisite.CPU_CONTROLLER.isMet();
-        stage.tell("the quota is " + (isKernels ? "a control group's" : "kept by signals"));
+        stage.tell("the quota is " + (isKernels ? "a control group's" : "enforced by signals"));
         var limits = new ArrayList<Injection>();
         for (var node : nodes) limits.add(isKernels ? throttle(stage, node) : starve(stage, node, QUOTA_MILLIS));
         return new Injection(
@@ -153,7 +153,7 @@ final class ProcessFaults {
             return all.resolve("trijet-chaos-" + ProcessHandle.current().pid() + "-" + node.name());
         }
 
-        /// It has bitten once a line of that file tells of it.
+        /// The fault has had an effect once a line of that file shows it.
         Injection limit(Map<String, Long> limits, String file, Predicate<String> tellsOfIt) throws IOException {
             stage.leave(this::free);
             Files.createDirectories(own());

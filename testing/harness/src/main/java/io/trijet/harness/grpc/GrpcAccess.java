@@ -19,8 +19,8 @@ import org.apache.rocketmq.client.apis.consumer.MessageListener;
 import org.apache.rocketmq.client.apis.consumer.PushConsumer;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
-/// Way of official clients of version 5 to a cluster: the addresses where its nodes listen for them, and the user
-/// as whom they come. All else is as the clients have it, but that they speak TLS only where this process does.
+/// The connection settings of official version 5 clients: the nodes' gRPC endpoints, and the user to authenticate as.
+/// All other settings are the clients' defaults, except that TLS is used only if this process uses it.
 public record GrpcAccess(String endpoints, Optional<Credentials> user) {
     public static final ClientServiceProvider SDK = ClientServiceProvider.loadService();
 
@@ -60,7 +60,7 @@ public record GrpcAccess(String endpoints, Optional<Credentials> user) {
     private Failure unreachable(String what, Exception e) {
         return new Failure(
                 ExitCode.UNREACHABLE,
-                "a " + what + " of version 5 does not start at " + endpoints + ": " + e.getMessage(),
+                "a version 5 " + what + " failed to start at " + endpoints + ": " + e.getMessage(),
                 "try again in a moment",
                 e);
     }
@@ -85,7 +85,7 @@ public record GrpcAccess(String endpoints, Optional<Credentials> user) {
         try {
             client.close();
         } catch (Exception e) { // The client declares anything.
-            System.err.println("trijet: a client of version 5 did not end in order: " + e.getMessage());
+            System.err.println("trijet: a version 5 client did not shut down cleanly: " + e.getMessage());
         }
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Official clients of version 5, which speak gRPC, for loads and workloads. Start with `GrpcAccess`.
+/// Official version 5 (gRPC) clients, for loads and workloads. Start with `GrpcAccess`.
 @NullMarked
 package io.trijet.harness.grpc;
 

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Another program that works until it is ended, at the latest together with this process.
+/// An external program that runs until it is stopped, at the latest when this process exits.
 public record BackgroundCommand(Process process, CleanUp cleanUp) {
     private static final Duration LEAVES_WITHIN = Duration.ofSeconds(15);
 

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// `strace` holds or fails every fsync of a process that runs, until it is ended or the process ends. It stops the
-/// process at each of its system calls for a moment, whichever it is.
+/// Uses `strace` to delay or fail every fsync of a running process, until it is stopped or the process exits. Tracing
+/// briefly stops the process at every system call, not only at fsyncs.
 public record FsyncTracer(BackgroundCommand strace, long pid) {
     private static final String CALLS = "fsync,fdatasync,msync";
     private static final Duration POLL = Duration.ofMillis(20);

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Things that a fault needs of the machine.
+/// What a fault requires of the machine.
 public enum Prerequisite {
-    STRACE("strace (apt-get install strace), and root or a kernel that lets one trace one's own children"),
-    VOLUME("root, mkfs.ext4 (apt-get install e2fsprogs), and a kernel that mounts a file (loop)"),
+    STRACE("strace (apt-get install strace), and root or a kernel that allows tracing child" + " processes"),
+    VOLUME("root, mkfs.ext4 (apt-get install e2fsprogs), and a kernel with loop devices"),
     FAKETIME("libfaketime (apt-get install faketime)"),
     CGROUP("root, and the memory controller of cgroup v1 at /sys/fs/cgroup/memory"),
     CPU_CONTROLLER("root, and the cpu controller of cgroup v1 at /sys/fs/cgroup/cpu");

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/// Processor time, memory and state of a process on this machine. Empty if there is no such process any more.
+/// The CPU time, memory and state of a process on this machine. Empty if the process no longer exists.
 public final class ProcessUsage {
     private static final String RESIDENT = "VmRSS:";
 

@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A directory gets a file system of its own, with little room, in a file beside it; and comes back from there.
+/// Moves a directory onto its own small file system, backed by a file next to it, and back again.
 ///
-/// The content is on the disk at every moment. Whoever is killed in between, or loses power, leaves what `restore`
-/// brings to its end. Nobody may use the directory while it moves. Needs `Prerequisite.VOLUME`.
+/// The content is on disk at all times. After a crash or power failure during a move, `restore` completes the
+/// operation. The directory must not be in use during a move. Needs `Prerequisite.VOLUME`.
 ///
 /// ```
 /// data/                   the directory: a mount point while it has moved
@@ -91,7 +91,7 @@ public final class SmallVolume {
         return Stream.of(image, unfinished, aside, back).anyMatch(Files::exists);
     }
 
-    /// True if the directory shows the content: whoever uses it now finds it whole.
+    /// True if the complete content is visible at the directory's path.
     public boolean isInPlace() throws IOException {
         return Files.exists(image) ? isMounted() : Stream.of(aside, back).noneMatch(Files::exists);
     }
@@ -101,8 +101,7 @@ public final class SmallVolume {
         long bytes = allocated();
         if (bytes > maximumBytes)
             throw new IOException(
-                    directory + " holds " + bytes + " bytes, and at most " + maximumBytes
-                            + " are moved to a small disk: choose a node with less, or discard all data with ./trijet up --fresh");
+                    directory + " holds " + bytes + " bytes, but at most " + maximumBytes + " can be moved to a small disk: choose a node with less data, or discard all data with" + " ./trijet up --fresh");
         try {
             make(bytes + bytes / 8 + ROOM_BYTES);
             Files.move(directory, aside, StandardCopyOption.ATOMIC_MOVE);
@@ -132,8 +131,7 @@ public final class SmallVolume {
     private void make(long bytes) throws IOException, InterruptedException {
         long free = Files.getFileStore(beside).getUsableSpace();
         if (free < 2 * bytes)
-            throw new IOException("a small disk takes " + ((2 * bytes) >> 20) + " MiB in " + beside + ", and "
-                    + (free >> 20) + " are free");
+            throw new IOException("a small disk needs " + ((2 * bytes) >> 20) + " MiB in " + beside + ", but only " + (free >> 20) + " MiB are free");
         try (var file = FileChannel.open(
                 unfinished,
                 StandardOpenOption.CREATE,
@@ -207,7 +205,7 @@ public final class SmallVolume {
         return Files.exists(directory) && !Files.getFileStore(directory).equals(Files.getFileStore(beside));
     }
 
-    /// Whoever used it may take a moment to leave.
+    /// The process that used it may take a moment to exit.
     private static void patiently(String... line) throws IOException, InterruptedException {
         Polling.retry(LEAVES_WITHIN, POLL, () -> ShortProcess.require(line));
     }

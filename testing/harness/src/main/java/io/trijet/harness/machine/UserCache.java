@@ -4,7 +4,7 @@ package io.trijet.harness.machine;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Where this user's programs keep what they can get again: `XDG_CACHE_HOME`, or `~/.cache`.
+/// The user's cache directory: `XDG_CACHE_HOME`, or `~/.cache`.
 public final class UserCache {
     private UserCache() {}
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Other programs and the kernel, as far as they let us break and measure a process or its disk from outside.
+/// External programs and kernel features that inject faults into a process or its disk, and measure it, from outside.
 ///
-/// Start with `Prerequisite`, which says what is there. `FsyncTracer` holds or fails the forces
-/// of a process that runs, `SmallVolume` gives a directory a file system of its own that can be filled,
-/// `ProcessUsage` tells a process's time and memory. Knows no broker.
+/// Start with `Prerequisite`, which says what is available. `FsyncTracer` delays or fails the fsyncs of a running
+/// process, `SmallVolume` moves a directory to its own file system that can be filled, and `ProcessUsage` reports a
+/// process's CPU time and memory. Independent of the broker.
 @NullMarked
 package io.trijet.harness.machine;
 

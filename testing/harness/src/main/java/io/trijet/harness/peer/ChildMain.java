@@ -4,10 +4,10 @@ package io.trijet.harness.peer;
 import java.io.IOException;
 import java.util.Arrays;
 
-/// The `main` of another product's process: runs that product's own, and ends the process when its standard input
-/// closes, which it does when whoever started it is gone, however that came.
+/// The `main` of another product's process. It runs that product's `main`, and exits when its standard input closes,
+/// which happens when the parent process dies for any reason.
 ///
-/// Arguments: the class whose `main` it is, then what that takes.
+/// Arguments: the product's main class, then its arguments.
 public final class ChildMain {
     private ChildMain() {}
 

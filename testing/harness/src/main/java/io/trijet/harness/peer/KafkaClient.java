@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-/// The official Kafka producer, loaded from the jars that were fetched: Kafka is on nobody's class path, so the few
-/// methods that a load needs are called by name. Any thread may send.
+/// The official Kafka producer, loaded from the downloaded jars. Kafka is not on the class path, so the few methods
+/// that a load needs are called by reflection. Any thread may send.
 ///
-/// All settings are its own defaults: `acks=all`, idempotent, and a message waits up to 5 ms for others (`linger.ms`).
+/// All settings are Kafka's defaults: `acks=all`, idempotence, and a `linger.ms` of 5 ms.
 public final class KafkaClient implements AutoCloseable {
     private static final String CLIENTS = "org.apache.kafka.clients.producer.";
     private static final String SERIALIZER = "org.apache.kafka.common.serialization.ByteArraySerializer";
@@ -57,7 +57,7 @@ public final class KafkaClient implements AutoCloseable {
             return new KafkaClient(loader, addresses);
         } catch (IOException | ReflectiveOperationException e) {
             throw new Failure(
-                    ExitCode.INTERNAL, "Kafka's client in " + jars + " does not start: " + reason(e), "delete it", e);
+                    ExitCode.INTERNAL, "Kafka's client in " + jars + " failed to start: " + reason(e), "delete it", e);
         } finally {
             thread.setContextClassLoader(usual);
         }
@@ -85,7 +85,7 @@ public final class KafkaClient implements AutoCloseable {
             throw new Failure(
                     ExitCode.TRY_AGAIN,
                     "Kafka has no topic " + topic + ": " + reason(e).getMessage(),
-                    "is the machine busy? try again",
+                    "the machine may be overloaded; retry",
                     e);
         }
     }
@@ -104,7 +104,7 @@ public final class KafkaClient implements AutoCloseable {
         try (loader) {
             producer.close();
         } catch (Exception e) { // The client declares anything.
-            System.err.println("trijet: Kafka's client did not end in order: " + e.getMessage());
+            System.err.println("trijet: Kafka's client did not shut down cleanly: " + e.getMessage());
         }
     }
 }

@@ -32,7 +32,8 @@ public final class KafkaCluster extends PeerCluster {
         this.jars = jars;
     }
 
-    /// Formats and starts it below that directory. Whoever connects waits until the nodes have found each other.
+    /// Formats and starts the cluster under that directory. A client that connects waits until the nodes have found
+    /// each other.
     public static KafkaCluster start(Path below, Path jars, int partitions)
             throws ClusterException, InterruptedException {
         return begun(new KafkaCluster(below, jars, partitions));

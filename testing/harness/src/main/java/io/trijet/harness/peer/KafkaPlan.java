@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Configuration of an Apache Kafka cluster that stands beside our `raft`: three nodes, each broker and controller, and
-/// an acknowledgement that means two copies. A topic is made by the first client that asks for it, with `partitions`.
-/// Whatever is not said is Kafka's own default: it forces nothing to disk. Pure.
+/// The configuration of an Apache Kafka cluster comparable to mode `raft`: three nodes, each both broker and
+/// controller, with acknowledgement by two replicas. A topic is created automatically on first use, with `partitions`.
+/// All other settings are Kafka's defaults, so it does not fsync. Pure.
 record KafkaPlan(Path directory, int firstPort, int partitions) {
     static final int NODES = 3;
 
@@ -67,7 +67,6 @@ record KafkaPlan(Path directory, int firstPort, int partitions) {
 
     /// In words, with all that one must know to compare it.
     String describe() {
-        return PeerProduct.KAFKA.title() + ", " + NODES + " KRaft nodes, replication factor " + NODES
-                + ", min.insync.replicas=2, acks=all (in the memory of two nodes: Kafka forces nothing to disk)";
+        return PeerProduct.KAFKA.title() + ", " + NODES + " KRaft nodes, replication factor " + NODES + ", min.insync.replicas=2, acks=all (in the memory of two nodes: Kafka does not fsync)";
     }
 }

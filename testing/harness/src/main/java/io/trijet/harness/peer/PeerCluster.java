@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BooleanSupplier;
 
-/// A cluster of another product, to be measured: its processes by name, with the ports of this machine's loopback and
-/// the directory that they have for themselves. Closing it kills them and deletes the directory. One thread changes it.
+/// A cluster of another product, to be measured: its processes by name, with their own loopback ports and directory.
+/// Closing it kills them and deletes the directory. One thread modifies it.
 public abstract sealed class PeerCluster implements AutoCloseable permits KafkaCluster, RocketMqCluster {
     private static final Duration READY_WITHIN = Duration.ofSeconds(90);
     private static final Duration POLL = Duration.ofMillis(100);
@@ -85,7 +85,7 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
             for (var file : files.entrySet()) Files.writeString(file.getKey(), file.getValue());
         } catch (IOException e) {
             throw new ClusterException(
-                    directory + " cannot be written: " + e.getMessage(), "choose another with --data", e);
+                    directory + " cannot be written: " + e.getMessage(), "choose another directory with --data", e);
         }
     }
 
@@ -122,7 +122,7 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
             if (System.nanoTime() - deadline > 0)
                 throw new ClusterException(
                         product.title() + ": after " + READY_WITHIN.toSeconds() + " s " + otherwise,
-                        "is the machine busy? try again");
+                        "the machine may be overloaded; retry");
             Thread.sleep(POLL);
         }
     }
@@ -140,7 +140,7 @@ public abstract sealed class PeerCluster implements AutoCloseable permits KafkaC
             // They notice by themselves when this process is gone.
             Thread.currentThread().interrupt();
         } catch (IOException e) {
-            System.err.println("trijet: not everything is cleaned up: " + e.getMessage());
+            System.err.println("trijet: cleanup is incomplete: " + e.getMessage());
         } finally {
             ports.close();
         }

@@ -16,11 +16,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A product's brokers with all they need, fetched once through Maven with the user's own settings, and kept for
-/// later runs.
+/// The jars of a product's broker and its dependencies, downloaded once through Maven with the user's settings and
+/// cached for later runs.
 ///
-/// Fetched into a directory beside the final one, which is renamed when it is whole: the final one is never half
-/// full.
+/// They are downloaded into a sibling directory that is renamed when complete, so the final directory is never partial.
 public record PeerJars(PeerProduct product, Path directory, String maven) {
     private static final String JARS = "lib";
 
@@ -53,12 +52,12 @@ public record PeerJars(PeerProduct product, Path directory, String maven) {
         } catch (IOException e) {
             throw new Failure(
                     ExitCode.CONFIGURATION,
-                    product.title() + " cannot be kept in " + directory + ": " + e.getMessage(),
-                    "XDG_CACHE_HOME names another place",
+                    product.title() + " cannot be cached in " + directory + ": " + e.getMessage(),
+                    "set XDG_CACHE_HOME to use another directory",
                     e);
         }
         return find().orElseThrow(
-                        () -> new Failure(ExitCode.INTERNAL, "what Maven fetched is not " + product.title(), ""));
+                        () -> new Failure(ExitCode.INTERNAL, "the files that Maven downloaded are not " + product.title(), ""));
     }
 
     private void copy(Path part) throws IOException, Failure, InterruptedException {
@@ -71,15 +70,15 @@ public record PeerJars(PeerProduct product, Path directory, String maven) {
             if (process.waitFor() != 0)
                 throw new Failure(
                         ExitCode.UNREACHABLE,
-                        "Maven could not fetch " + product.title() + ": " + complaint(log),
-                        "does `mvn` reach a repository here? what it uses is said in ~/.m2/settings.xml");
+                        "Maven could not download " + product.title() + ": " + complaint(log),
+                        "check that `mvn` can reach a repository; its settings are in ~/.m2/settings.xml");
         } finally {
             process.destroy();
         }
         if (!isWhole(part.resolve(JARS)))
             throw new Failure(
                     ExitCode.UNREACHABLE,
-                    "Maven said that it fetched " + product.title() + ", and did not",
+                    "Maven reported success, but did not download " + product.title(),
                     "try `mvn --version`");
     }
 
@@ -105,7 +104,7 @@ public record PeerJars(PeerProduct product, Path directory, String maven) {
         } catch (IOException e) {
             throw new Failure(
                     ExitCode.CONFIGURATION,
-                    product.title() + " is fetched through Maven, and '" + maven + "' does not start: "
+                    product.title() + " is downloaded through Maven, but '" + maven + "' could not be started: "
                             + e.getMessage(),
                     "install Maven 3.8.7 or newer (for example: apt-get install maven)",
                     e);
@@ -120,7 +119,7 @@ public record PeerJars(PeerProduct product, Path directory, String maven) {
                 .filter(line -> line.startsWith("[ERROR]"))
                 .findFirst()
                 .or(() -> lines.isEmpty() ? Optional.empty() : Optional.of(lines.getLast()))
-                .orElse("it says nothing");
+                .orElse("no output");
     }
 
     /// Somebody else may have been quicker: then theirs stays.

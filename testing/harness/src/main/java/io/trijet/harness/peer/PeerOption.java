@@ -14,9 +14,8 @@ public final class PeerOption {
             names = "--peer",
             paramLabel = "PRODUCT",
             description = {
-                "rocketmq: measure Apache RocketMQ in that mode instead; with --compare its modes beside ours,",
-                "run by run, with ratios. kafka: measure three nodes of Apache Kafka, which have one mode.",
-                "(fetched once through Maven into ~/.cache/trijet, about 102 and 40 MB)"
+                "rocketmq: measure Apache RocketMQ in the equivalent mode instead; with --compare," + " alternate its runs with Trijet's and report the ratios. kafka: measure three Apache" + " Kafka nodes, which have only one mode.",
+                "(downloaded once through Maven into ~/.cache/trijet, about 102 and 40 MB)"
             })
     private Optional<String> word = Optional.empty();
 
@@ -36,14 +35,13 @@ public final class PeerOption {
         return product;
     }
 
-    /// Empty if none is asked for; refuses all but RocketMQ, whose clients `what` needs.
+    /// Empty if no peer is requested. Rejects every product but RocketMQ, because `what` needs RocketMQ's clients.
     public Optional<PeerProduct> rocketMqFor(String what) throws Failure {
         var product = product();
         if (product.isPresent() && product.get() != PeerProduct.ROCKETMQ)
             throw new Failure(
                     ExitCode.USAGE,
-                    what + " goes with clients of RocketMQ, which "
-                            + product.get().title() + " does not know",
+                    what + " needs RocketMQ clients, which " + product.get().title() + " does not support",
                     "--peer rocketmq");
         return product;
     }
@@ -53,8 +51,7 @@ public final class PeerOption {
         var jars = PeerJars.ofThisUser(product);
         var found = jars.find();
         if (found.isPresent()) return found.get();
-        output.tell("fetching " + product.title() + " through Maven into " + jars.directory() + " (once, about "
-                + product.megabytes() + " MB) ...");
+        output.tell("downloading " + product.title() + " through Maven into " + jars.directory() + " (once, about " + product.megabytes() + " MB) ...");
         return jars.fetch();
     }
 }

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/// A program of another product as a child process, on the Java that runs us; it ends when we do (`ChildMain`).
+/// A program of another product as a child process, on the same Java as this process. It exits when this process does
+/// (`ChildMain`).
 public record PeerProcess(String title, Path log, Process process) {
     private static final long ENDS_WITHIN_SECONDS = 5;
     private static final int QUOTED = 2_000;
@@ -36,8 +37,8 @@ public record PeerProcess(String title, Path log, Process process) {
         line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         line.addAll(FLAGS);
         line.addAll(program.options());
-        // Some write below the user's home, whoever that is; and what they unpack into the temporary directory stays
-        // behind when they are killed.
+        // Some programs write under the user's home directory, and leave unpacked files in the temporary
+        // directory when they are killed.
         line.add("-Duser.home=" + home);
         line.add("-Djava.io.tmpdir=" + home);
         line.addAll(List.of("-cp", program.jars() + File.separator + "*" + File.pathSeparator + ownPlace()));
@@ -78,7 +79,7 @@ public record PeerProcess(String title, Path log, Process process) {
     }
 
     private ClusterException ended() {
-        return new ClusterException(title + " ended with code " + process.exitValue() + ": " + lastWords(), "");
+        return new ClusterException(title + " exited with code " + process.exitValue() + ": " + lastWords(), "");
     }
 
     private String lastWords() {

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Another product whose brokers can be measured like ours: what it is called, and which of its jars must be there.
-/// Maven reads the rest in the resource `WORD-pom.xml`.
+/// Another product whose brokers can be measured like Trijet's: its name, and which of its jars must be present. Maven
+/// reads the rest from the resource `WORD-pom.xml`.
 public enum PeerProduct {
     ROCKETMQ("Apache RocketMQ", "5.5.0", 102),
     KAFKA("Apache Kafka", "4.0.0", 40);

@@ -52,7 +52,7 @@ public final class RocketMqCluster extends PeerCluster {
     void begin() throws ClusterException, InterruptedException {
         write(plan.files());
         launch(RocketMqPlan.NAME_SERVER_FILE, plan.nameServerProgram(RocketMqPlan.NAME_SERVER_FILE, jars));
-        await("the name server does not answer", () -> clusterInfo().isPresent());
+        await("the name server does not respond", () -> clusterInfo().isPresent());
         for (var broker : plan.brokers()) launch(broker);
         awaitSettled();
     }

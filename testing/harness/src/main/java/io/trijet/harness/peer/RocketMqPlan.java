@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Configuration of an Apache RocketMQ cluster that stands for one of our modes: one name server, and as many brokers
-/// as our mode has nodes. Whatever is not said is RocketMQ's own default. Pure.
+/// The configuration of an Apache RocketMQ cluster equivalent to one of Trijet's modes: one name server, and as many
+/// brokers as that mode has nodes. All other settings are RocketMQ's defaults. Pure.
 ///
 /// | ours | RocketMQ's |
 /// |---|---|
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /// | `sync` | `SYNC_MASTER` and two `SLAVE`s, `inSyncReplicas=2`: without that it waits for no slave |
 /// | `raft` | DLedger, three brokers in one group |
 ///
-/// Clients of version 5 need a proxy. Where they are wanted, the broker of `single` runs inside one (its local mode).
+/// Version 5 clients need a proxy. If they are used, the broker of `single` runs inside one (its local mode).
 public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int firstPort, boolean isProxied) {
     /// The name that all brokers of the one group share.
     public static final String GROUP = "rocketmq-a";
@@ -52,7 +52,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
 
     public RocketMqPlan {
         if (isProxied && mode != ClusterMode.SINGLE)
-            throw new IllegalArgumentException("RocketMQ's proxy has one broker inside it, as in mode single");
+            throw new IllegalArgumentException("RocketMQ's proxy embeds a single broker, which corresponds to mode single");
     }
 
     /// One broker process. The first is the master where masters are appointed.
@@ -193,8 +193,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
 
     /// What it is and runs on, in words.
     public static String software() {
-        return PeerProduct.ROCKETMQ.title() + " from Maven, on the same Java: -Xmx" + HEAP_MEBIBYTES
-                + "m for each broker, its name server in a process of its own that no CPU figure counts";
+        return PeerProduct.ROCKETMQ.title() + " from Maven, on the same Java: -Xmx" + HEAP_MEBIBYTES + "m for each broker; its name server is a separate process, not included in the CPU" + " figures";
     }
 
     /// In words, with all that one must know to compare it.
@@ -208,8 +207,8 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
                         "SYNC_MASTER and 2 SLAVEs, inSyncReplicas=2 (one slave has it, not necessarily on its disk), "
                                 + flushDiskType();
                     case RAFT ->
-                        "DLedger with 3 brokers in one group, flushing every 10 ms after the answer"
-                                + (flush == Flush.SYNC ? " (DLedger has no other way)" : "");
+                        "DLedger with 3 brokers in one group, flushing every 10 ms after the response"
+                                + (flush == Flush.SYNC ? " (DLedger has no synchronous flush)" : "");
                 };
     }
 }

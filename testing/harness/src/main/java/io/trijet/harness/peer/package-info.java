@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Other products beside ours, on the same machine. Start with `PeerJars`, which fetches one, and `PeerCluster`,
-/// what a benchmark needs of it: `RocketMqCluster`, configured by `RocketMqPlan`, or `KafkaCluster`, by `KafkaPlan`.
+/// Runs other products on the same machine for comparison. Start with `PeerJars`, which downloads one, and
+/// `PeerCluster`, the interface that a benchmark needs: `RocketMqCluster`, configured by `RocketMqPlan`, or
+/// `KafkaCluster`, configured by `KafkaPlan`.
 ///
-/// Nothing of them is part of Trijet, or on the class path of anything but their own processes.
-/// `KafkaClient` loads Kafka's producer beside ours.
+/// These products are not part of Trijet, and are on the class path of their own processes only. `KafkaClient` loads
+/// Kafka's producer into this process.
 @NullMarked
 package io.trijet.harness.peer;
 

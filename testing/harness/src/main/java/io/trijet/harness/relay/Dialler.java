@@ -12,9 +12,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds the member that dialled: its process has the other end of the connection.
+/// Identifies the member that opened a connection by finding the process that owns its other end.
 ///
-/// What members say first would tell it, too, but may be encrypted.
+/// The members' first message would also identify it, but may be encrypted.
 final class Dialler {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     /// Columns of these tables.
@@ -31,7 +31,7 @@ final class Dialler {
         for (var member : members)
             if (socket.isPresent() && has(member.pid(), socket.get()))
                 return member.plan().name();
-        throw new IOException("no member dialled from port " + accepted.getPort());
+        throw new IOException("no member connected from port " + accepted.getPort());
     }
 
     /// The other end, as it is called among the open files of its process.

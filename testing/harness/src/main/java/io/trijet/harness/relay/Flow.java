@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/// One direction between two members, and what is done to its bytes now. Any thread sets it; the relay's pumps pass
-/// through it.
+/// One direction between two members, and the fault currently applied to its bytes. Any thread may set the fault; the
+/// relay's pumps pass their bytes through it.
 public final class Flow {
     private static final int PERCENT = 100;
     private static final long LOOKS_UP_MILLIS = 100;
@@ -65,7 +65,7 @@ public final class Flow {
         if (now.equals(Setting.UNTOUCHED)) return;
         touched.incrementAndGet();
         if (now.lossPercent() > 0 && chance.nextInt(PERCENT) < now.lossPercent()) {
-            throw new IOException("broken on purpose");
+            throw new IOException("connection broken by an injected fault");
         }
         if (now.delayMillis() > 0) TimeUnit.MILLISECONDS.sleep(now.delayMillis());
         awaitHealed(isOpen);
@@ -73,7 +73,7 @@ public final class Flow {
 
     private synchronized void awaitHealed(BooleanSupplier isOpen) throws IOException, InterruptedException {
         while (setting.isCut()) {
-            if (!isOpen.getAsBoolean()) throw new IOException("closed while cut");
+            if (!isOpen.getAsBoolean()) throw new IOException("closed during a partition");
             TimeUnit.MILLISECONDS.timedWait(this, LOOKS_UP_MILLIS);
         }
     }

@@ -11,11 +11,10 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Stands between two members: listens on a port of its own, and passes each connection on to the member it stands
-/// for.
+/// A TCP proxy between two members: listens on its own port, and forwards each connection to its target member.
 ///
-/// An end that is closed closes the other at once, so that a death is noticed through it as quickly as without. Two
-/// virtual threads per connection.
+/// Closing one end closes the other immediately, so a crash is detected as quickly as without the relay. Two virtual
+/// threads per connection.
 final class Relay implements AutoCloseable {
     static final int PIECE_BYTES = 64 * 1024;
 
@@ -29,7 +28,7 @@ final class Relay implements AutoCloseable {
     private final ServerSocket listener;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
 
-    /// What is done to what the dialling member says, and to what it hears.
+    /// The flows from and to the connecting member.
     record Flows(Flow forth, Flow back) {}
 
     /// Decides it for each connection.
@@ -59,7 +58,7 @@ final class Relay implements AutoCloseable {
         this.listener = new ServerSocket(0, MAXIMUM_LINKS, InetAddress.getLoopbackAddress());
     }
 
-    /// `forth` is what the dialling member says, `back` what it hears.
+    /// `forth` carries what the connecting member sends, `back` what it receives.
     static Relay start(InetSocketAddress target, Flow forth, Flow back) throws IOException {
         var flows = new Flows(forth, back);
         return start(target, _ -> flows);
@@ -87,7 +86,7 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    /// If the member cannot be reached, whoever dialled is told so in the same way: the connection closes.
+    /// If the target member is unreachable, the connecting side finds out through a closed connection.
     private void open(Socket near) {
         var link = new Link(near, new Socket());
         if (links.size() >= MAXIMUM_LINKS) {
@@ -103,7 +102,7 @@ final class Relay implements AutoCloseable {
             Thread.ofVirtual().name("relay-back").start(() -> pump(link, link.far(), near, flows.back()));
             pump(link, near, link.far(), flows.forth());
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "relay: member not reached", e);
+            LOG.log(Level.DEBUG, "relay: member unreachable", e);
         } finally {
             link.close();
             links.remove(link);
@@ -119,7 +118,7 @@ final class Relay implements AutoCloseable {
                 out.write(piece, 0, length);
             }
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "relay: link ended", e);
+            LOG.log(Level.DEBUG, "relay: link closed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

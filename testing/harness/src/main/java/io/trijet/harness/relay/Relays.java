@@ -10,8 +10,9 @@ import java.util.Collection;
 import java.util.Random;
 import java.util.TreeMap;
 
-/// The relays of one cluster: one for each pair, between the member that dials (whose name sorts first) and the
-/// other. One that comes while the others run has a relay that they share: it finds out who dials. Any thread.
+/// The relays of one cluster: one per pair, between the connecting member (whose name sorts first) and the other. A
+/// member that joins a running cluster has one relay shared by the others, which identifies the connecting member.
+/// Thread-safe.
 public final class Relays implements PeerAddresses, AutoCloseable {
     private final TreeMap<Direction, Flow> flows = new TreeMap<>();
     private final TreeMap<Direction, Relay> relays = new TreeMap<>();
@@ -36,7 +37,7 @@ public final class Relays implements PeerAddresses, AutoCloseable {
     public interface Settings {
         Flow.Setting of(Direction direction);
 
-        /// The member neither reaches the others nor hears them.
+        /// The member can neither send to nor receive from the others.
         static Settings isolating(String member) {
             return direction ->
                     direction.from().equals(member) || direction.to().equals(member)

@@ -2,10 +2,9 @@
 /// Relays between the members of a cluster on this machine, so that their connections can be
 /// broken and healed without root.
 ///
-/// Start with `Relays` (which relay stands between whom), `Relay` (passes bytes on) and `Flow` (one direction,
-/// and what is done to it); `Dialler` tells members apart that share one. TCP loses
-/// nothing by itself: what is cut is held back and comes late, and a loss is a broken connection. The bytes are not
-/// interpreted.
+/// Start with `Relays` (the relay of each pair of members), `Relay` (forwards bytes) and `Flow` (one direction, and its
+/// faults); `Dialler` distinguishes members that share a relay. TCP does not drop data, so a partition holds bytes back
+/// and delivers them late, and loss is a broken connection. The bytes are not interpreted.
 @NullMarked
 package io.trijet.harness.relay;
 

@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/// Asks again and again, on the calling thread, until something is so. Rests for `pause` between two looks.
+/// Polls on the calling thread until a condition holds, sleeping for `pause` between checks.
 public final class Polling {
     private Polling() {}
 

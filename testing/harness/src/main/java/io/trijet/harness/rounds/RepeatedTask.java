@@ -3,7 +3,7 @@ package io.trijet.harness.rounds;
 
 import java.time.Duration;
 
-/// Does the same again and again, in a thread of its own, until it is closed.
+/// Runs a task repeatedly on its own thread until it is closed.
 public final class RepeatedTask implements AutoCloseable {
     private final Thread thread;
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Work that is repeated beside something else: `Polling` until a condition holds, `RepeatedTask` until it is closed.
-/// Imports no other package.
+/// Repeated work: `Polling` until a condition holds, and `RepeatedTask` until it is closed. Imports no other package.
 @NullMarked
 package io.trijet.harness.rounds;
 

@@ -5,8 +5,7 @@ import io.trijet.harness.cluster.TemporaryCluster;
 import io.trijet.watchdog.Watchdog;
 import java.util.Optional;
 
-/// The watchdog over a trial's cluster, if there is to be one. It also watches a node that was paused: nobody told
-/// it.
+/// The optional watchdog of a trial's cluster. It is not notified of pauses, so it treats a paused node as hung.
 public record ClusterWatchdog(Optional<Watchdog> watchdog) implements AutoCloseable {
     public static ClusterWatchdog start(TemporaryCluster cluster, boolean wanted) {
         return new ClusterWatchdog(wanted ? Optional.of(Watchdog.start(cluster.processes())) : Optional.empty());

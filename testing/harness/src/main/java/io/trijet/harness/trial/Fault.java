@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 
-/// A fault that a trial has injected: into which nodes, which broker names they led in which terms, and when, by both
-/// clocks of this machine. Owned by the trial's thread.
+/// A fault that a trial has injected: the affected nodes, the shards that they led and in which terms, and the time by
+/// this machine's wall and monotonic clocks. Owned by the trial's thread.
 public final class Fault {
     private final String what;
     private final List<NodePlan> nodes;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/// Events of a run with their times: told at once and remembered. Any thread.
+/// The timestamped events of a run, reported immediately and retained. Thread-safe.
 public final class RunLog {
     private final long beganNanos = System.nanoTime();
     private final Consumer<String> progress;

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Check that a cluster keeps its leaders and serves its producers while it is short of something. One thread.
+/// Checks that a cluster keeps its leaders and serves its producers while it is short of a resource. Single-threaded.
 ///
-/// In the first minute it may find out how patient it has to be.
+/// The first minute is a grace period in which the cluster may adapt its timeouts.
 record StabilityCheck(TemporaryCluster cluster, SendingApplication producers) {
     private static final Duration FINDS_OUT = Duration.ofMinutes(1);
     private static final long CHANGES_PER_MINUTE = 2;
@@ -27,11 +27,11 @@ record StabilityCheck(TemporaryCluster cluster, SendingApplication producers) {
         double minutes = (System.nanoTime() - from) / (double) TimeUnit.MINUTES.toNanos(1);
         long refused = producers.failedCount() - refusedBefore;
         runLog.note(String.format(
-                "terms opened: %d in the first minute, %d in the %.1f minutes after it; sends not acknowledged: %d",
+                "new terms: %d in the first minute, %d in the following %.1f minutes; sends not" + " acknowledged: %d",
                 opened - began, changes, minutes, refused));
         var wrong = new ArrayList<String>();
         if (changes > Math.ceil(CHANGES_PER_MINUTE * minutes))
-            wrong.add(changes + " terms were opened in " + Math.round(minutes * 60) + " s after the first minute");
+            wrong.add(changes + " new terms in the " + Math.round(minutes * 60) + " s after the first minute");
         if (refused > 0) wrong.add(refused + " sends were not acknowledged");
         return wrong;
     }

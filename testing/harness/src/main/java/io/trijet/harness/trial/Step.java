@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// One thing that a run does, while the applications go on.
+/// One step of a run, executed while the applications keep running.
 public sealed interface Step {
     /// Breaks something, until the next `Heal`.
     record Inject(FaultKind kind, FaultTarget target) implements Step {}

@@ -11,8 +11,8 @@ import io.trijet.tools.wire.ClusterAdmin;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Creates topics and consumer groups while things break, as RocketMQ's own tools do, and remembers what was
-/// acknowledged. One thread.
+/// Creates topics and consumer groups during faults, as RocketMQ's own tools do, and records which were acknowledged.
+/// Single-threaded.
 public final class TopicWorkload {
     private static final int QUEUES = 3;
 

@@ -34,9 +34,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The one runner of "start, load, break, judge": starts a cluster of its own, sends to it, plays `Step`s on it, and
-/// looks for what was acknowledged. `chaos`, `failover`, `bench --compare` and `lab bug` differ in their steps and in
-/// what they measure meanwhile. One thread.
+/// The runner of all fault tests: starts a temporary cluster, sends to it, runs `Step`s on it, and verifies the
+/// acknowledged messages. `chaos`, `failover`, `bench --compare` and `lab bug` differ in their steps and in what they
+/// measure meanwhile. Single-threaded.
 public final class Trial {
     private static final Duration CREATES_WITHIN = Duration.ofSeconds(45);
     private static final String TOOLS = "io.trijet.tools.Main";
@@ -70,7 +70,7 @@ public final class Trial {
         newTopics = new TopicWorkload(scene.cluster().plan(), SentMessageId.newRun());
     }
 
-    /// The cluster is gone afterwards. `progress` hears each event.
+    /// The cluster is deleted afterwards. `progress` receives each event.
     public static <T> T run(Setup setup, Consumer<String> progress, Act<T> act) throws Failure, InterruptedException {
         var relays = new Relays();
         var ways = setup.isRelayed() ? relays : PeerAddresses.direct();
@@ -89,8 +89,8 @@ public final class Trial {
     public static Failure unjudged(String what, IOException cause) {
         return new Failure(
                 ExitCode.UNREACHABLE,
-                what + " could not be judged: " + cause.getMessage(),
-                "try again; if it stays, say so in an issue",
+                what + " could not be verified: " + cause.getMessage(),
+                "retry; if the error persists, report it in an issue",
                 cause);
     }
 
@@ -177,7 +177,7 @@ public final class Trial {
     private void inject(FaultKind kind, FaultTarget target) throws ClusterException, IOException, InterruptedException {
         var nodes = scene.pick(target, load.map(SendingApplication::byGroup).orElse(Map.of()));
         if (kind.mayEndNode()) scene.allowToEnd(nodes);
-        // Without a majority every broker name stops, whoever leads it.
+        // Without a majority every shard stops, regardless of its leader.
         var led = cluster().leaders().ledBy(target == FaultTarget.LARGER_ZONE ? plan().nodes() : nodes);
         var what = kind + " " + target + " ("
                 + String.join(", ", nodes.stream().map(NodePlan::name).toList()) + ")";
@@ -217,7 +217,7 @@ public final class Trial {
     private void heal() throws ClusterException, IOException, InterruptedException {
         for (var fault : active.reversed()) {
             fault.heal();
-            log.note("healed: " + fault.what() + (fault.hasBitten() ? "" : ", which did not bite"));
+            log.note("healed: " + fault.what() + (fault.hasBitten() ? "" : ", which had no effect"));
         }
         active.clear();
     }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The runner that all commands use which break a cluster: start, load, break, judge.
+/// The runner shared by all fault-injecting commands: it starts a cluster, applies load, injects faults and verifies
+/// the result.
 ///
-/// Start with `Trial`, which plays `Step`s on a cluster of its own, and keeps a `Fault` for each that it injects.
+/// Start with `Trial`, which runs `Step`s on a temporary cluster and keeps a `Fault` for each fault that it injects.
 /// Scenarios are text: `kill leader, hold 8, heal, settle`.
 @NullMarked
 package io.trijet.harness.trial;

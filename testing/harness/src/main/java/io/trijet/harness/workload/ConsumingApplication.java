@@ -30,10 +30,10 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
 import org.apache.rocketmq.common.message.MessageExt;
 
-/// An application that consumes a topic: the official push consumer, and a record of all that it was given.
+/// An application that consumes a topic with the official push consumer and records every delivery.
 ///
-/// Unmodified and with its default settings, but for where a new group begins, which is the first message, and for
-/// the interval of its route polls where that is asked for.
+/// The consumer is unmodified and uses its default settings, except that a new group starts at the first message and
+/// the route poll interval may be overridden.
 public final class ConsumingApplication implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -43,8 +43,8 @@ public final class ConsumingApplication implements AutoCloseable {
     private final Set<MessagePlace> places = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> newestMillis = new ConcurrentHashMap<>();
 
-    /// Subscription of the application: topic, consumer group and filter,
-    /// and whether it consumes queue by queue in order.
+    /// The application's subscription: topic, consumer group and filter, and whether it consumes each queue in
+    /// order.
     public record Subscription(
             String topic,
             String group,

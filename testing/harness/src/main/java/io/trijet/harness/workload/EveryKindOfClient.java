@@ -28,8 +28,8 @@ import org.apache.rocketmq.client.consumer.MessageSelector;
 import org.apache.rocketmq.client.java.message.MessageViewImpl;
 import org.apache.rocketmq.common.message.Message;
 
-/// One official client of each kind with its default settings, each working with every broker name, and a record of
-/// when each got on. The remoting producer chooses its queues, so it cannot turn to another broker name.
+/// One official client of each kind with default settings, each using every shard, and a record of when each made
+/// progress. The remoting producer selects its queues, so it cannot fail over to another shard.
 public final class EveryKindOfClient implements AutoCloseable {
     private static final int BODY_BYTES = 200;
     private static final String ORDERED_PRODUCER = "ordered producer";

@@ -14,11 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// Probes for new leaders: asks every live node, again and again, to take a message for a group, until one does: the
-/// moment at which the group is there again, whatever a client with its own timeouts sees of it.
+/// Probes for new leaders: repeatedly sends a message for a shard to every live node until one accepts it. That is the
+/// moment the shard is available again, independent of any client's timeouts.
 ///
-/// Its messages go to a topic of their own. One attempt waits at most `PATIENCE`; a refused one is repeated after
-/// `PAUSE`.
+/// The probes go to a separate topic. An attempt waits at most `PATIENCE`; a rejected one is retried after `PAUSE`.
 public final class LeaderProbes implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofMillis(10);

@@ -23,12 +23,12 @@ import org.apache.rocketmq.client.producer.TransactionMQProducer;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 
-/// An application that sends orders in transactions and reminders for later, with the official client, and a record of
-/// what is to become of each.
+/// An application that sends transactional orders and delayed reminders with the official client, and records the
+/// expected outcome of each.
 ///
-/// Of six orders three are committed, one is rolled back, and two are left to the question that the broker asks: one
-/// of them is committed then. The application remembers an order that it has decided; one that it does not know is to
-/// be rolled back. Between the reminders go offers, which nobody wants: `WANTED` selects the rest.
+/// Of every six orders, three are committed, one is rolled back, and two are left to the broker's transaction check,
+/// which commits one of them. The application remembers the orders that it has decided; an unknown order is rolled
+/// back. Offers are sent between the reminders and must be filtered out: `WANTED` selects everything else.
 public final class OrderApplication implements AutoCloseable {
     /// SQL92 for all but the offers.
     public static final String WANTED =

@@ -16,9 +16,8 @@ import org.apache.rocketmq.client.apis.consumer.PushConsumer;
 import org.apache.rocketmq.client.apis.message.MessageView;
 import org.apache.rocketmq.client.apis.producer.Producer;
 
-/// Application with official clients of version 5, which speak gRPC: a producer, a push consumer that pops, and a
-/// record of what was sent and what was consumed. The first try of every tenth message fails, so that it has to
-/// come again.
+/// An application with official version 5 (gRPC) clients: a producer and a POP-based push consumer, with a record of
+/// what was sent and consumed. The first delivery of every tenth message fails, so that it must be redelivered.
 public final class PoppingApplication implements AutoCloseable {
     private static final int STREAM = 300;
     private static final int BODY_BYTES = 200;

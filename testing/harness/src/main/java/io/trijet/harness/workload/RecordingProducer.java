@@ -20,9 +20,9 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.exception.RemotingConnectException;
 import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
 
-/// An official producer that notes how each send ended. Any thread.
+/// An official producer that records the outcome of each send. Thread-safe.
 ///
-/// Unmodified and with its default settings, but for the interval of its route polls where that is asked for.
+/// It is unmodified and uses its default settings, except that the route poll interval may be overridden.
 public final class RecordingProducer implements AutoCloseable {
     private final DefaultMQProducer producer;
     private final Attempts attempts = new Attempts();
@@ -132,8 +132,8 @@ public final class RecordingProducer implements AutoCloseable {
         producer.shutdown();
     }
 
-    /// Number of times that the client really sent one message, and whether any of them may have left
-    /// a copy that nobody told us of.
+    /// The number of times that the client actually sent one message, and whether any attempt may have stored it
+    /// without an acknowledgement.
     ///
     /// Owned by the sending thread: a synchronous send calls its hooks there.
     private static final class Attempts implements SendMessageHook {

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.rocketmq.common.message.Message;
 
-/// The one sender with a ledger: threads that each send one message after the other, and a record of how each send
-/// ended. `start` makes the usual one; others `launch` threads with messages and clients of their own.
+/// The shared sender with a ledger: threads that each send sequentially, and a record of each send's outcome. `start`
+/// creates the standard one; other callers `launch` threads with their own messages and clients.
 public final class SendingApplication implements AutoCloseable {
     private static final int SMALL_BODY_BYTES = 256;
     private static final Duration POLL = Duration.ofMillis(2);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Threads that send without a break, each one message after the other. Started and stopped by one thread.
+/// Threads that send continuously, each one message at a time. Started and stopped by one thread.
 public final class SendingThreads {
     /// What an application does when nobody takes its messages, in place of trying as fast as it can.
     private static final Duration RESTS_AFTER_FAILURE = Duration.ofMillis(20);
@@ -29,7 +29,7 @@ public final class SendingThreads {
         Optional<SentMessage> take(int number) throws InterruptedException;
     }
 
-    /// `pause` after each message that was acknowledged; `record` hears how each send ended, on its thread.
+    /// `pause` follows each acknowledged message; `record` receives each send's outcome on the sending thread.
     public SendingThreads(Duration pause, Consumer<SentMessage> record) {
         this(pause, RESTS_AFTER_FAILURE, record);
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The applications that a cluster serves while it is measured or broken, with the official client.
+/// The applications, built on the official client, that use a cluster during a benchmark or a fault test.
 ///
-/// Start with `SendingApplication`, which records how each send ended, and `ConsumingApplication`, which records all
-/// that it was given. `LeaderProbes` tells when a broker name takes messages again. They know nothing of faults.
+/// Start with `SendingApplication`, which records the outcome of each send, and `ConsumingApplication`, which records
+/// every delivery. `LeaderProbes` detects when a shard accepts messages again. They are independent of the faults.
 @NullMarked
 package io.trijet.harness.workload;
 

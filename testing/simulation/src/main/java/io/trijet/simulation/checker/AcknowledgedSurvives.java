@@ -3,8 +3,8 @@ package io.trijet.simulation.checker;
 
 import java.util.function.Consumer;
 
-/// Every acknowledged message that retention did not delete must be on every replica, at the offset that its
-/// producer was told.
+/// Every acknowledged message that retention did not delete must be on every replica, at the offset in its
+/// acknowledgement.
 final class AcknowledgedSurvives implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {

@@ -3,10 +3,10 @@ package io.trijet.simulation.checker;
 
 import java.util.List;
 
-/// Part of the log that the cluster was entitled to delete: whole segments, by the limits of each period.
+/// The part of the log that the cluster was allowed to delete: whole segments, by the limits in effect in each period.
 ///
-/// Time is that of the world, whatever the nodes' clocks showed. So many bytes of the messages, the youngest, stay all
-/// the same, besides the log: `keptBytes` is 0 if none do, and `ALL` if all do.
+/// Times are the world's, whatever the nodes' clocks showed. The newest `keptBytes` bytes of messages are kept outside
+/// the log regardless: 0 if none are, and `ALL` if all are.
 public record Allowance(long segmentBytes, List<Period> periods, long keptBytes) {
     /// Or more: the plan counts in KiB.
     private static final long ALL = Long.MAX_VALUE >> 10 << 10;

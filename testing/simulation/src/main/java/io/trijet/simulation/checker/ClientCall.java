@@ -3,8 +3,8 @@ package io.trijet.simulation.checker;
 
 import java.util.List;
 
-/// One call of one client, with its start and end on one monotonic clock. `node` is the node that answered or
-/// was asked.
+/// One call of one client, with its start and end on one monotonic clock. `node` is the node that responded or received
+/// the request.
 public sealed interface ClientCall {
     Span span();
 
@@ -44,7 +44,7 @@ public sealed interface ClientCall {
         }
     }
 
-    /// A pull from queue offset `from` was told to continue at `to`.
+    /// A pull from queue offset `from` was redirected to `to`.
     record Moved(Span span, String client, String node, String group, QueueId queue, long from, long to)
             implements ClientCall {}
 

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// All calls of all clients, in the order of their ends. Not thread-safe.
+/// All calls of all clients, in order of completion. Not thread-safe.
 public final class ClientHistory {
     private final List<ClientCall> events = new ArrayList<>();
 

@@ -8,9 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// A pull must return consecutive messages from the requested offset on, and the messages that a group got
-/// must include everything acknowledged in its queues up to its progress. Only offsets that retention deleted
-/// may be skipped.
+/// A pull must return consecutive messages from the requested offset, and the messages that a group received must
+/// include everything acknowledged in its queues up to its offset. Only offsets that retention deleted may be skipped.
 final class ConsumersMissNothing implements Check {
     private record Reading(String group, QueueId queue) implements Comparable<Reading> {
         @Override
@@ -20,7 +19,7 @@ final class ConsumersMissNothing implements Check {
         }
     }
 
-    /// Messages that a group got from a queue, and offsets that it was told to skip.
+    /// The messages that a group received from a queue, and the offsets that it was redirected past.
     private static final class Given {
         final TreeSet<Long> offsets = new TreeSet<>();
         final List<ClientCall.Moved> moves = new ArrayList<>();
@@ -64,9 +63,7 @@ final class ConsumersMissNothing implements Check {
         long expected = pull.from();
         for (var message : pull.messages()) {
             if (message.queueOffset() != expected) {
-                violated.accept(pull.client() + " pulled " + pull.queue() + " from " + pull.from() + " on "
-                        + pull.node() + " and got offset " + message.queueOffset() + " where " + expected
-                        + " should be");
+                violated.accept(pull.client() + " pulled " + pull.queue() + " from " + pull.from() + " on " + pull.node() + " and got offset " + message.queueOffset() + " instead of " + expected);
                 return;
             }
             expected++;
@@ -80,8 +77,7 @@ final class ConsumersMissNothing implements Check {
             long offset = message.queueOffset();
             boolean wasDeleted = message.position() < served && given.wasToldToPassOver(offset);
             if (given.lacks(offset) && !wasDeleted)
-                violated.accept("group " + reading.group + " was never given " + message + " of " + reading.queue
-                        + ", but later ones up to " + given.offsets.getLast());
+                violated.accept("group " + reading.group + " never received " + message + " of " + reading.queue + ", but received later messages up to " + given.offsets.getLast());
         }
     }
 
@@ -91,8 +87,6 @@ final class ConsumersMissNothing implements Check {
                 .filter(send -> send.queue().equals(reading.queue))
                 .filter(send -> evidence.anyReplica().isDeleted(send.queue(), send.position()))
                 .filter(send -> given.lacks(send.queueOffset()) && !given.wasToldToPassOver(send.queueOffset()))
-                .forEach(send -> violated.accept("group " + reading.group + " was never given " + send.id()
-                        + " at offset " + send.queueOffset() + " of " + reading.queue + ", deleted since, but later"
-                        + " ones up to " + given.offsets.getLast() + ", and was not told to pass it over"));
+                .forEach(send -> violated.accept("group " + reading.group + " never received " + send.id() + " at offset " + send.queueOffset() + " of " + reading.queue + " (since deleted), but received later messages up to " + given.offsets.getLast() + " without being redirected past it"));
     }
 }

@@ -5,8 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// A message may have at most as many copies as attempts that may have stored it; refused messages must not
-/// exist.
+/// A message may be stored at most once per attempt that may have stored it; rejected messages must not exist.
 final class CopiesAreAccountedFor implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {
@@ -19,8 +18,7 @@ final class CopiesAreAccountedFor implements Check {
             possible.forEach((id, most) -> {
                 int copies = stored.copies(id);
                 if (copies > most)
-                    violated.accept("message " + id + " is " + copies + " times on " + replica.node() + "; " + most
-                            + " attempts may have stored it");
+                    violated.accept("message " + id + " is stored " + copies + " times on " + replica.node() + ", but only " + most + " attempts may have stored it");
             });
         }
     }

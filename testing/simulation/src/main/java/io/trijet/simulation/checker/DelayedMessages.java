@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Checks the delayed messages in one shard's log on one replica: each comes once, none is early, none is forgotten.
-/// Done when the time of all has passed.
+/// Checks the delayed messages in one shard's log on one replica: each is delivered exactly once, and none early. Runs
+/// after all of them are due.
 public final class DelayedMessages {
     /// A message comes at most so much before its time.
     private static final long EARLY_MILLIS = 1_000;
@@ -64,20 +64,19 @@ public final class DelayedMessages {
         for (var ending : endings) {
             if (!ended.add(ending.waitingAt))
                 violated.accept(
-                        "the message at " + ending.waitingAt + " of " + where + " came again at " + ending.position);
+                        "the message at " + ending.waitingAt + " of " + where + " was delivered again at " + ending.position);
             if (ending.storeMillis < ending.dueMillis - EARLY_MILLIS)
-                violated.accept("the message at " + ending.waitingAt + " of " + where + " came "
-                        + (ending.dueMillis - ending.storeMillis) + " ms early");
+                violated.accept("the message at " + ending.waitingAt + " of " + where + " was delivered " + (ending.dueMillis - ending.storeMillis) + " ms early");
         }
         delivered.forEach((id, times) -> {
-            if (times > 1) violated.accept("message " + id + " came " + times + " times in " + where);
+            if (times > 1) violated.accept("message " + id + " was delivered " + times + " times in " + where);
         });
         for (var message : waiting)
-            if (!ended.contains(message.position)) violated.accept(message + " of " + where + " never came");
+            if (!ended.contains(message.position)) violated.accept(message + " of " + where + " was never delivered");
         for (var send : acknowledged) {
             long early = send.dueMillis - deliveredMillis.getOrDefault(send.id, Long.MAX_VALUE);
             if (early > EARLY_MILLIS + AGREED_MILLIS)
-                violated.accept(send + " came " + early + " ms early to " + where + " by the right time");
+                violated.accept(send + " was delivered " + early + " ms early to " + where + ", by the true time");
             if (deliveredMillis.containsKey(send.id) && early < -LATE_MILLIS)
                 violated.accept(send + " is dated " + -early + " ms late in " + where);
         }

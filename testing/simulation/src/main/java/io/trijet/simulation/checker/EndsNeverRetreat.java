@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A queue's end must never be reported lower than by an earlier answer.
+/// A queue's end must never be reported lower than in an earlier response.
 final class EndsNeverRetreat implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {

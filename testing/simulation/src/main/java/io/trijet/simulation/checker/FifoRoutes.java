@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Checks every route of a FIFO topic that any node returns: it has only queues that the operator asked for, remoting
-/// producers use all of them, and between any two routes only the keys move that must.
+/// Checks every route of a FIFO topic that any node returns: it has only queues that the operator requested, remoting
+/// producers use all of them, and between any two routes a key moves only if it must.
 ///
-/// Nodes may lag and requests may arrive late, so a route is compared with all that was ever asked for and returned.
+/// Nodes may lag and requests may arrive late, so a route is compared with everything that was ever requested and
+/// returned.
 public final class FifoRoutes {
     private static final int KEYS = 64;
 
@@ -73,7 +74,7 @@ public final class FifoRoutes {
                     || !one.current().contains(there)) continue;
             violated.accept(new Violation(
                     "a key moves only from a removed queue or to an added one",
-                    "key-" + key + " has " + here + " of " + one.current() + " and " + there + " of "
+                    "key-" + key + " maps to " + here + " of " + one.current() + " and to " + there + " of "
                             + other.current()));
             return;
         }

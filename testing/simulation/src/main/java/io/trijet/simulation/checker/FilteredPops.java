@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Checks a group that pops with a filter and whose offsets are reset: it gets only messages that match, and after the
-/// last reset it gets all of them again.
+/// Checks a POP group with a filter whose offsets are reset: it receives only matching messages, and after the last
+/// reset it receives all of them again.
 public final class FilteredPops {
     private record Place(QueueId queue, long queueOffset) {}
 
@@ -27,7 +27,7 @@ public final class FilteredPops {
                 .filter(pop -> pop.group().equals(group))
                 .flatMap(pop -> pop.messages().stream())
                 .filter(given -> !matches.test(given.message().id()))
-                .forEach(given -> violated.accept(group + " was given " + given + ", which its filter excludes"));
+                .forEach(given -> violated.accept(group + " received " + given + ", which its filter excludes"));
     }
 
     /// Once the group has popped all that there was. `resetNanos`: by broker name, when the last reset to the oldest
@@ -46,7 +46,7 @@ public final class FilteredPops {
             for (var message : messages)
                 if (matches.test(message.id())
                         && lastNanos.getOrDefault(new Place(queue, message.queueOffset()), -1L) < since)
-                    violated.accept(group + " was not given " + message + " of " + queue + " after " + since + " ns");
+                    violated.accept(group + " did not receive " + message + " of " + queue + " after " + since + " ns");
         });
     }
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/// What one group of version 5 consumers was sent and has acknowledged, checked as it happens.
+/// The messages that one group of version 5 consumers was sent and has acknowledged, checked during the run.
 public final class GroupLedger {
     /// A message at its place.
     public record Delivery(String id, QueueId queue, long queueOffset) {}
@@ -65,7 +65,7 @@ public final class GroupLedger {
     /// Once the group has had time for all of it.
     public void checkDone() {
         if (!isDone())
-            violated.accept(group + " has not got and acknowledged "
+            violated.accept(group + " has not received and acknowledged "
                     + owed.stream().limit(5).toList());
     }
 }

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// End of each shard's log over time. Not thread-safe. Members are observed only now and then, so a time is
-/// known as a lower or an upper bound.
+/// The end of each shard's log over time. Not thread-safe. Members are only sampled, so a time is known as a lower or
+/// an upper bound.
 public final class LogGrowth {
     /// Members are looked at more often than this.
     private static final long UNSEEN_NANOS = 100_000_000;

@@ -11,7 +11,7 @@ public final class MirrorHistory {
     /// A stored message. `id` is the producer's; `content` is all that an application sees of it, unpacked.
     public record Stored(QueueId queue, long offset, String id, String content, long storedMillis) {}
 
-    /// The producer at `site` was told that the message is stored, and can be read.
+    /// The producer at `site` received an acknowledgement that the message is stored and readable.
     public record Sent(String site, String id, long acknowledgedMillis) {}
 
     /// What a mirror from `site` said of a queue: `waiting` is -1 if it did not know.

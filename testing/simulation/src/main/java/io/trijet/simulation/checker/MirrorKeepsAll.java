@@ -9,12 +9,12 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// What holds for the messages that were sent to one site, once a mirror has copied them all to the other:
+/// Checks the messages that were sent to one site, once a mirror has copied them all to the other:
 ///
-/// - Each is there, as it was, and none has come back.
+/// - Each is at the other site, unchanged, and none was mirrored back.
 /// - The first copies of a queue's messages are in one queue, in order.
-/// - No report of the mirror had fewer waiting, or less time behind, than was true.
-/// - A mirror that ended with success had copied all that was acknowledged before it started.
+/// - The mirror never reported a smaller backlog or lag than the true one.
+/// - A mirror that exited successfully had copied everything that was acknowledged before it started.
 public final class MirrorKeepsAll {
     /// The clocks of the machines drift.
     private static final long SLACK_MILLIS = 200;
@@ -31,11 +31,11 @@ public final class MirrorKeepsAll {
         this.violated = violated;
     }
 
-    /// Both lists are in the order of their queues. Returns how many copies are there more than once.
+    /// Both lists are in queue order. Returns the number of duplicate copies.
     public long check(List<MirrorHistory.Stored> here, List<MirrorHistory.Stored> there) {
         for (var message : here)
             if (history.isFrom(site, message.id()) && originals.put(message.id(), message) != null)
-                report("no copy comes back", message + " is twice at " + site);
+                report("no copy comes back", message + " is stored twice at " + site);
         long again = 0;
         for (var message : there)
             if (history.isFrom(site, message.id()) && firstCopies.putIfAbsent(message.id(), message) != null) again++;
@@ -43,7 +43,7 @@ public final class MirrorKeepsAll {
         var acknowledged =
                 history.sent().stream().filter(sent -> sent.site().equals(site)).toList();
         for (var sent : acknowledged)
-            if (!originals.containsKey(sent.id())) report("acknowledged survives", sent + " is not there");
+            if (!originals.containsKey(sent.id())) report("acknowledged survives", sent + " is missing");
         var known = acknowledged.stream()
                 .filter(sent -> originals.containsKey(sent.id()))
                 .toList();
@@ -85,7 +85,7 @@ public final class MirrorKeepsAll {
         if (told.waiting() < waiting.size() || told.behindMillis() < behind - SLACK_MILLIS)
             report(
                     "a mirror's lag is never below the true one",
-                    told + ", but " + waiting.size() + " waited, for up to " + behind + " ms");
+                    told + ", but " + waiting.size() + " were waiting, for up to " + behind + " ms");
     }
 
     /// Acknowledged before the one time, and not copied at the other.

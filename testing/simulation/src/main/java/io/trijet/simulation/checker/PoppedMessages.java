@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Checks the messages that one group popped: each is with one consumer at a time,
-/// comes again until it is acknowledged or failed too often, and never after that.
+/// Checks the messages that one group popped: each is held by one consumer at a time, is redelivered until it is
+/// acknowledged or has failed too often, and is never delivered after that.
 ///
-/// Of a pop without an answer nobody knows what it took: each may stand for one attempt at any message.
+/// A pop without a response may have taken any message, so each such pop can account for one attempt at any message.
 public final class PoppedMessages {
     /// A pop that gave out a message, and for which time.
     private record Gift(ClientCall.Pop pop, ClientCall.Given given) {}
@@ -99,7 +99,7 @@ public final class PoppedMessages {
         if (first.isEmpty()) return;
         for (var gift : story.gifts)
             if (gift.pop.span().startedNanos() > first.get().span().endedNanos())
-                report.accept("given out by " + gift.pop.span() + " although " + first.get());
+                report.accept("delivered by " + gift.pop.span() + " although " + first.get());
     }
 
     private void checkAttempts(Story story, Consumer<String> report) {
@@ -107,7 +107,7 @@ public final class PoppedMessages {
         for (var gift : story.gifts) {
             int attempt = gift.given.attempt();
             int unknown = attempt - before - 1;
-            if (unknown < 0) report.accept("given out twice as attempt " + attempt + ", then by " + gift.pop.span());
+            if (unknown < 0) report.accept("delivered twice as attempt " + attempt + ", the second time by " + gift.pop.span());
             else if (unknown > lostBefore(gift.pop))
                 report.accept("attempt " + attempt + " follows " + before + " at " + gift.pop.span());
             if (attempt > attempts) report.accept("attempt " + attempt + " of " + attempts);
@@ -135,8 +135,7 @@ public final class PoppedMessages {
             };
         }
         if (nextNanos < visibleNanos - slackNanos)
-            report.accept("with " + one.pop.client() + " until " + visibleNanos + " ns, and given to "
-                    + next.pop.client() + " at " + nextNanos);
+            report.accept("held by " + one.pop.client() + " until " + visibleNanos + " ns, but delivered to " + next.pop.client() + " at " + nextNanos);
     }
 
     /// Whether only messages that failed as often as they may are among the dead letters. Returns how many there are.
@@ -169,13 +168,13 @@ public final class PoppedMessages {
                 var story = of(queue, message.queueOffset());
                 if (!story.mayBeAcknowledged() && !ids.contains(message.id()))
                     violated.accept(
-                            group + " was not given " + message + " of " + queue + " until it was done: " + story);
+                            group + " did not receive " + message + " of " + queue + " until it was acknowledged or dead-lettered: " + story);
             }
         });
     }
 
-    /// Once the group has popped all that there was: whether it was given each copy in its retry topic, as a message of
-    /// `topic`, until it had acknowledged it, or until that was among the dead letters once more.
+    /// Checks, once the group has popped everything, that each copy in its retry topic was delivered as a message
+    /// of `topic` until it was acknowledged or dead-lettered again.
     public void checkRedriven(ReplicaContents copies, String topic, ReplicaContents dead, Consumer<String> violated) {
         copies.messages().forEach((queue, messages) -> {
             var alias = new QueueId(queue.broker(), topic, RetryQueues.FIRST_ALIAS + queue.queueId());
@@ -190,7 +189,7 @@ public final class PoppedMessages {
                                 .anyMatch(
                                         letter -> letter.id().equals(copy.id()) && letter.position() > copy.position());
                 if (!story.mayBeAcknowledged() && !isDeadAgain)
-                    violated.accept(group + " was not given the redriven " + copy + " until it was done: " + story);
+                    violated.accept(group + " did not receive the redriven " + copy + " until it was acknowledged or dead-lettered: " + story);
             }
         });
     }

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A group's progress must never be reported lower than by an earlier answer. Each group has one consumer per
-/// queue here, and nobody resets its progress.
+/// A group's offset must never be reported lower than in an earlier response. Each group has one consumer per queue
+/// here, and its offsets are never reset.
 final class ProgressIsKept implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {

@@ -3,8 +3,8 @@ package io.trijet.simulation.checker;
 
 import java.util.function.Consumer;
 
-/// A message that a consumer saw at a queue offset must be there in the end on every replica, unless retention
-/// deleted it.
+/// A message that a consumer saw at a queue offset must be there on every replica at the end, unless retention deleted
+/// it.
 final class ReadsAreStable implements Check {
     @Override
     public void check(RunEvidence evidence, Consumer<String> violated) {

@@ -9,11 +9,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// What holds after forced recoveries, also where they have lost messages:
+/// Checks the guarantees that hold after forced recoveries, even if they lost messages:
 ///
-/// - What the last generation has acknowledged is in the log, and every group that reads its queue was given it.
-/// - What an earlier one has acknowledged is in the log or in some `diverged/`, unless its disks were destroyed or
-///   retention deleted it.
+/// - Every message that the last generation acknowledged is in the log, and was delivered to every group that reads its
+///   queue.
+/// - Every message that an earlier generation acknowledged is in the log or in some `diverged/`, unless its disks were
+///   destroyed or retention deleted it.
 public final class RecoveriesKeepTheRest {
     private RecoveriesKeepTheRest() {}
 
@@ -45,11 +46,11 @@ public final class RecoveriesKeepTheRest {
 
     private static void checkOfLast(
             ClientCall.Send send, boolean isThere, Map<String, Set<String>> given, Consumer<Violation> violated) {
-        if (!isThere) violated.accept(new Violation("acknowledged after a recovery survives", send + " is not there"));
+        if (!isThere) violated.accept(new Violation("acknowledged after a recovery survives", send + " is missing"));
         given.forEach((group, ids) -> {
             if (isThere && !ids.contains(send.id()))
                 violated.accept(
-                        new Violation("no consumer skips after a recovery", group + " was never given " + send));
+                        new Violation("no consumer skips after a recovery", group + " never received " + send));
         });
     }
 

@@ -34,7 +34,7 @@ public final class ReplicaContents {
         bytes.merge(queue, more, Long::sum);
     }
 
-    /// What the queues of each broker take that `takes` was told of.
+    /// The bytes passed to `takes`, summed over the queues of each shard.
     SortedMap<String, Long> bytes() {
         var sums = new TreeMap<String, Long>();
         bytes.forEach((queue, some) -> sums.merge(queue.broker(), some, Long::sum));

@@ -13,7 +13,7 @@ public record RunEvidence(
         LogGrowth growth) {
     public RunEvidence {
         replicas = List.copyOf(replicas);
-        if (replicas.isEmpty()) throw new IllegalArgumentException("no replica to look at");
+        if (replicas.isEmpty()) throw new IllegalArgumentException("no replica to check");
     }
 
     /// One replica's contents, for use after all were shown to be equal.

@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// Figures of a run, whatever its guarantees, so that nothing missing is hidden.
+/// The statistics of a run, independent of its guarantees, so that no loss is hidden.
 ///
-/// `lost` counts acknowledged messages that no replica has although retention did not delete them, `moved`
-/// those at another offset than the producer was told, `changedReads` messages that a consumer saw and that
-/// are not there at the end. `landed` are stored sends that were not answered.
+/// `lost` counts acknowledged messages that no replica has although retention did not delete them, `moved` those at a
+/// different offset than in their acknowledgement, and `changedReads` messages that a consumer saw and that are gone at
+/// the end. `landed` counts stored sends that got no response.
 public record RunSummary(
         long sent,
         long acknowledged,

@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A restored or second cluster must serve every message that it owes at the offset that its producer was told: those
-/// that the backup has to have, and those that it acknowledged itself. It assigns none of their offsets again.
+/// A restored or second cluster must serve every required message at the offset in its acknowledgement: those that the
+/// backup must contain, and those that it acknowledged itself. It must not reuse any of their offsets.
 ///
-/// Where retention deletes the topic's messages, a queue may lack its oldest ones, and no others.
+/// If retention deletes the topic's messages, a queue may lack its oldest messages, but no others.
 public final class ServesWhatItOwes {
     private ServesWhatItOwes() {}
 

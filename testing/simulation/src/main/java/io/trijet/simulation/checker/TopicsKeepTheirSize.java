@@ -3,7 +3,7 @@ package io.trijet.simulation.checker;
 
 import java.util.function.Consumer;
 
-/// A topic that may only take so much room takes no more on any replica, and loses no message that would fit.
+/// A topic with a size limit must not exceed it on any replica, and must not lose any message that would fit.
 final class TopicsKeepTheirSize implements Check {
     /// No record is larger: five messages with bodies of 2 KiB.
     private static final long RECORD_BYTES = 12 << 10;
@@ -16,8 +16,7 @@ final class TopicsKeepTheirSize implements Check {
             replica.bytes().forEach((broker, bytes) -> {
                 boolean isTooSmall = replica.lacksFirst(broker) && bytes < allowance.keptBytes() - RECORD_BYTES;
                 if (bytes > allowance.keptBytes() || isTooSmall)
-                    violated.accept("the topic takes " + bytes + " bytes of " + broker + " on " + replica.node()
-                            + ", and may take " + allowance.keptBytes());
+                    violated.accept("the topic uses " + bytes + " bytes of " + broker + " on " + replica.node() + "; its limit is " + allowance.keptBytes());
             });
     }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.simulation.checker;
 
-/// One transaction as its producer knows it: where its half message was stored, if that was told, and how it
+/// One transaction as its producer knows it: where its half message was stored, if that was acknowledged, and how it
 /// ended.
 public record Transaction(String id, String broker, long halfPosition, boolean isCommitted) {
-    /// Whether the producer was told that its half message is stored.
+    /// Whether the producer received an acknowledgement for its half message.
     public boolean isAcknowledged() {
         return halfPosition >= 0;
     }

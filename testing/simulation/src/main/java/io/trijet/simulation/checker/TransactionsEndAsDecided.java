@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// A committed message is delivered exactly once, one that was rolled back never, whatever happened between a
-/// half message and its decision.
+/// A committed message is delivered exactly once and a rolled-back one never, whatever happened between the half
+/// message and its decision.
 public final class TransactionsEndAsDecided {
     private TransactionsEndAsDecided() {}
 
@@ -37,6 +37,6 @@ public final class TransactionsEndAsDecided {
                 violated.accept(transaction + " was committed and is not delivered");
         }
         for (var id : copies.keySet())
-            if (!known.contains(id)) violated.accept(id + " is delivered and nobody sent it");
+            if (!known.contains(id)) violated.accept(id + " is delivered but was never sent");
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Counts of the checks, with the first few of each by name. Owned by one `Judge` until it is told.
+/// The violation counts of the checks, with the first few examples of each. Owned by one `Judge` until it is returned.
 public final class Findings {
     private static final int NAMED = 5;
 
@@ -38,10 +38,10 @@ public final class Findings {
 
     /// Promise of a mode: the findings that it allows.
     ///
-    /// `raft` allows nothing. `async` answers before another has the message: what only the former master had
-    /// is gone once another was made master, and with it whatever was read from there. In `sync` a master
-    /// without a replica acknowledges nothing, but it does tell consumers how far they are: that is gone once
-    /// another was made master in its place.
+    /// `raft` allows no violations. `async` acknowledges before another node has the message: after a promotion,
+    /// messages that only the former master had are gone, including those already read from it. In `sync` a master
+    /// without a replica acknowledges nothing, but it still reports consumer offsets, and those are gone once
+    /// another node is promoted.
     public record Promise(Set<BrokenPromise> allowed, String text) {
         private static final Set<BrokenPromise> LOST_WITH_THE_MASTER = EnumSet.of(
                 BrokenPromise.LOST,
@@ -57,10 +57,10 @@ public final class Findings {
         /// `wasMasterAlone`: a master was seen without a replica.
         public static Promise of(ClusterMode mode, boolean isMasterReplaced, boolean wasMasterAlone) {
             if (mode == ClusterMode.ASYNC && isMasterReplaced)
-                return new Promise(LOST_WITH_THE_MASTER, "what only the replaced master had");
+                return new Promise(LOST_WITH_THE_MASTER, "loss of what only the replaced master had");
             if (mode == ClusterMode.SYNC && isMasterReplaced && wasMasterAlone)
                 return new Promise(
-                        Set.of(BrokenPromise.OFFSETS_WENT_BACK), "the progress that a master without a replica told");
+                        Set.of(BrokenPromise.OFFSETS_WENT_BACK), "loss of consumer offsets reported by a master without a replica");
             return new Promise(Set.of(), "nothing");
         }
 

@@ -17,9 +17,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Compares what was promised with what is there. Pure: the same history, the same findings.
+/// Checks a recorded history against the guarantees. Pure: the same history gives the same findings.
 ///
-/// Checks 1 to 4 make the final log of each queue one list; check 5 makes appending to it linearizable.
+/// Checks 1 to 4 establish that each queue's final log is a single sequence; check 5 that appends to it are
+/// linearizable.
 public final class Judge {
     private final History history;
     private final Findings findings = new Findings();
@@ -49,7 +50,7 @@ public final class Judge {
         judge.checkEqual(history.replicas());
         judge.checkEqual(history.orders().replicas());
         judge.checkEqual(history.pops().replicas());
-        if (!history.isIdentical()) judge.findings.add(BrokenPromise.DIFFERENT, "the logs' checksums");
+        if (!history.isIdentical()) judge.findings.add(BrokenPromise.DIFFERENT, "the logs' checksums differ");
         judge.checkRealTimeOrder();
         judge.checkStreams();
         judge.checkGiven();
@@ -62,7 +63,7 @@ public final class Judge {
         return judge.findings;
     }
 
-    /// How many copies beyond the first are stored of messages that the client sent more than once.
+    /// The number of duplicates stored of messages that the client sent more than once.
     public static long explainedCopies(History history) {
         var judge = new Judge(history);
         var copies = new HashMap<SentMessageId, Integer>();
@@ -121,20 +122,20 @@ public final class Judge {
         else if (sent.isAcknowledged() && !places.contains(sent.place().orElseThrow()))
             findings.add(
                     BrokenPromise.MISPLACED,
-                    who + " at " + places + ", told " + sent.place().orElseThrow());
+                    who + " at " + places + ", acknowledged at " + sent.place().orElseThrow());
         if (places.size() > Math.max(1, sent.attempts()))
             findings.add(
                     BrokenPromise.UNEXPLAINED_COPIES, who + " at " + places + ", sent " + sent.attempts() + " times");
     }
 
-    /// Each message once, whoever lacks it.
+    /// Counts each message once, however many replicas lack it.
     private void checkLost() {
         lacking.forEach((sent, nodes) -> findings.add(
                 BrokenPromise.LOST,
-                sent.id() + " at " + sent.place().orElseThrow() + ", not on " + String.join(", ", nodes)));
+                sent.id() + " at " + sent.place().orElseThrow() + ", missing on " + String.join(", ", nodes)));
     }
 
-    /// By queue, those that stand where the producer was told, in the order of their offsets.
+    /// By queue and in offset order, the messages that are stored where their acknowledgement said.
     private Map<QueueName, List<SentMessage>> inPlace() {
         var queues = new TreeMap<QueueName, List<SentMessage>>();
         for (var sent : history.sent()) {
@@ -180,8 +181,7 @@ public final class Judge {
             if (given.id().isEmpty() || !given.id().get().equals(log.get(given.place())))
                 findings.add(
                         BrokenPromise.UNSTABLE_READS,
-                        given.group() + " got " + given.id() + " from " + given.place() + ", where "
-                                + log.get(given.place()) + " stands");
+                        given.group() + " received " + given.id() + " from " + given.place() + ", which holds " + log.get(given.place()));
             else if (given.group().equals(history.tagged())
                     && !SentMessage.hasTagA(given.id().get()))
                 findings.add(
@@ -212,7 +212,7 @@ public final class Judge {
                     continue;
                 var place = sent.place().orElseThrow();
                 if (sent.id().equals(log.get(place)) && !places.contains(place))
-                    findings.add(BrokenPromise.GAPS, group + " never got " + sent.id() + " at " + place);
+                    findings.add(BrokenPromise.GAPS, group + " never received " + sent.id() + " at " + place);
             }
         }
     }

@@ -6,8 +6,8 @@ import io.trijet.harness.evidence.DeliveredMessage;
 import io.trijet.harness.evidence.SentMessageId;
 import java.util.List;
 
-/// Record of the orders and reminders of a run. `given` is what the consumer got that selects by SQL92. `unasked`:
-/// orders that were left to the broker's question, which never came.
+/// The history of a run's transactional orders and delayed reminders. `given` is what the consumer with the SQL92
+/// filter received. `unasked`: orders that were left to the broker's transaction check, which never came.
 public record OrderHistory(
         List<DeferredMessage> messages,
         List<Replica> replicas,

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Compares what became of orders and reminders with what their sender decided. Pure.
+/// Checks the outcomes of orders and reminders against their sender's decisions. Pure.
 public final class OrderJudge {
     private static final Duration MOST_EARLY = Duration.ofSeconds(1);
     /// While its group served others.
@@ -28,7 +28,7 @@ public final class OrderJudge {
     private final OrderHistory history;
     private final Findings findings;
     private final Map<SentMessageId, DeferredMessage> messages = new HashMap<>();
-    /// When each group acknowledged something, in order.
+    /// The times at which each shard acknowledged a send, in ascending order.
     private final Map<String, long[]> acknowledged = new HashMap<>();
 
     private OrderJudge(OrderHistory history, Findings findings) {
@@ -95,7 +95,7 @@ public final class OrderJudge {
             if (message.fate() == Fate.DELIVERED
                     && OrderApplication.isWanted(message.id())
                     && !ids.contains(message.id()))
-                findings.add(BrokenPromise.GAPS, "the consumer with SQL92 never got " + message.id());
+                findings.add(BrokenPromise.GAPS, "the SQL92 consumer never received " + message.id());
     }
 
     private void checkWanted(DeliveredMessage given, DeferredMessage message) {
@@ -111,7 +111,7 @@ public final class OrderJudge {
         long due = message.sent().endedNanos() + message.delay().toNanos();
         var late = served(given.place().queue().broker(), due, storedNanos(given));
         if (late.compareTo(MOST_LATE) > 0)
-            findings.add(BrokenPromise.LATE, message.id() + " by " + late + " in which its group served others");
+            findings.add(BrokenPromise.LATE, message.id() + " by " + late + " during which its broker name was acknowledging sends");
     }
 
     /// By the consumer's clock. The leader's may be wrong: then the message was there when the consumer got it.

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Record of what clients of version 5 sent and consumed in a run.
+/// The history of what version 5 clients sent and consumed in a run.
 public record PopHistory(List<SentMessage> sent, List<Replica> replicas, Set<SentMessageId> consumed) {
     public static final PopHistory NONE = new PopHistory(List.of(), List.of(), Set.of());
 
@@ -18,11 +18,11 @@ public record PopHistory(List<SentMessage> sent, List<Replica> replicas, Set<Sen
             var places = replica.places(ids, findings);
             for (var one : sent)
                 if (one.isAcknowledged() && !places.containsKey(one.id()))
-                    findings.add(BrokenPromise.LOST, one.id() + ", sent by gRPC, not on " + replica.node());
+                    findings.add(BrokenPromise.LOST, one.id() + ", sent by gRPC, missing on " + replica.node());
         }
         for (var one : sent)
             if (one.isAcknowledged() && !consumed.contains(one.id()))
-                findings.add(BrokenPromise.GAPS, "the consumer that pops never got " + one.id());
+                findings.add(BrokenPromise.GAPS, "the POP consumer never received " + one.id());
         for (var id : consumed) if (!ids.contains(id)) findings.add(BrokenPromise.PHANTOMS, "popped " + id);
     }
 }

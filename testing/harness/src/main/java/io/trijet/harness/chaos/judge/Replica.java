@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Messages of the topic that one node served when everything was over: each queue from its first message to its last.
+/// The messages of the topic that one node served at the end of the run: each queue from its first message to its last.
 public record Replica(String node, Map<QueueName, List<Entry>> queues) {
     /// Message at one offset. `id` is empty if the body is not what was sent.
     public record Entry(long offset, Optional<SentMessageId> id) {}

@@ -3,6 +3,6 @@ package io.trijet.harness.chaos.judge;
 
 import io.trijet.harness.evidence.QueueName;
 
-/// A leader's answer about a queue: how far a consumer group is, and how far the queue goes. One thread asks, so each
-/// look is later than the one before.
+/// A leader's response about a queue: a consumer group's offset, and the queue's end. One thread polls, so each
+/// observation is later than the previous one.
 public record Seen(String group, QueueName queue, long committed, long end) {}

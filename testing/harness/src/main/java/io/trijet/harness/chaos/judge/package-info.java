@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The checks of a chaos run, on what was recorded while it ran and read back after it. All of it is pure.
+/// The checks of a chaos run, applied to the history recorded during the run and the data read back after it. All are
+/// pure.
 ///
-/// Start with `Judge` (the recorded history, and the checks) and `Findings` (what they counted,
-/// and which of it a mode allows).
+/// Start with `Judge` (the recorded history, and the checks) and `Findings` (the violations counted, and which of them
+/// a mode allows).
 @NullMarked
 package io.trijet.harness.chaos.judge;
 

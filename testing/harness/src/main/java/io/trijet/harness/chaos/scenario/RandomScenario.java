@@ -13,11 +13,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// A scenario drawn from chance: rounds of one fault, or of two at a time, each healed before the next.
+/// A random scenario: rounds of one or two concurrent faults, each round healed before the next.
 ///
-/// What takes away a node's copy comes alone and between two rests, because the modes promise to outlive the
-/// loss of one copy at a time. The same chance draws the same steps on every machine; what this one cannot do
-/// is left out.
+/// A fault that destroys a node's replica runs alone, with the cluster settled before and after, because the modes
+/// tolerate the loss of only one replica at a time. The same seed gives the same steps on every machine; steps that
+/// this machine cannot run are skipped.
 public final class RandomScenario {
     private static final int ROUNDS = 6;
     private static final int SHORTEST_MILLIS = 800;
@@ -38,7 +38,7 @@ public final class RandomScenario {
 
     private RandomScenario() {}
 
-    /// `name` tells how to draw it again.
+    /// `name` says how to reproduce it.
     public static Scenario draw(String name, RandomGenerator chance) {
         var steps = new ArrayList<Step>();
         for (int i = 0; i < ROUNDS; i++) {
@@ -68,13 +68,13 @@ public final class RandomScenario {
         }
         return new Scenario(
                 name,
-                "the promise is kept",
+                "the guarantees hold",
                 EnumSet.of(ClusterMode.RAFT, ClusterMode.SYNC, ClusterMode.ASYNC),
                 withRestsBefore(steps),
                 true);
     }
 
-    /// Everyone is in sync before a copy is taken away.
+    /// All replicas are in sync before one is destroyed.
     private static List<Step> withRestsBefore(List<Step> steps) {
         var all = new ArrayList<Step>();
         for (var step : steps) {

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A run with a name. `expected` is what it is to show besides that the mode's promise is kept; it makes sense in
-/// `modes`. `mayMiss`: two faults may undo each other, as those drawn by chance do, and it is enough if one of all does
-/// what it should.
+/// A named sequence of steps. `expected` is what it should show besides the mode's guarantees, and `modes` are the
+/// modes it applies to. `mayMiss`: faults may cancel each other, as random ones do, so it is enough if one of them has
+/// an effect.
 public record Scenario(String name, String expected, Set<ClusterMode> modes, List<Step> steps, boolean mayMiss) {
     /// Always `-`: a field of `chaos --list -o json` that programs written for 0.1.0 may read.
     @JsonProperty("rows")
