@@ -271,7 +271,7 @@ public final class LeaderRole implements ReplicaRole {
 
     public FollowerReplicator replicator(NodeId member) {
         var replicator = replicators.get(member);
-        if (replicator == null) throw new IllegalStateException(member + " is not replicated to from this member");
+        if (replicator == null) throw new IllegalStateException(member + " is not a follower of this member");
         return replicator;
     }
 }

@@ -13,7 +13,7 @@ import java.lang.foreign.ValueLayout;
 /// The broker state that belongs to the replicated log: present, in transit as a leader's snapshot, or missing.
 ///
 /// Owned by the shard's lane. The state can be rebuilt from a checkpoint, or from a log that reaches back to the very
-/// beginning. While it is not present, this member helps to make nothing safe.
+/// beginning. While it is not present, this member does not contribute to making records safe.
 public final class ReplicatedState {
     private final ReplicatedLog owner;
     private final Log log;

@@ -115,7 +115,7 @@ final class LeadHandover {
         if (membership.numberOf(to) < 0) return to + " is not a member; the members are " + membership.members();
         if (member.detector.yields(to)) return to + " is yielding all leadership: " + member.detector.whyYields(to);
         if (!raft.isLeader())
-            return membership.self() + " is not the leader "
+            return membership.self() + " does not lead "
                     + raft.leader().map(leader -> "but " + leader + " does").orElse("and knows of no leader");
         return transfers
                 .to()
