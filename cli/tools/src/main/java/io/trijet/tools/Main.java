@@ -37,7 +37,7 @@ import picocli.CommandLine.ScopeType;
         name = "trijet",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
-        description = "Talks to a cluster: who leads, messages in and out, topics and groups.",
+        description = "Operates a cluster: status and leadership, sending and consuming messages, topics and" + " consumer groups.",
         subcommands = {
             StatusCommand.class,
             HistoryCommand.class,

@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Finds nodes that differ in the settings that delete messages. It asks this machine's node what it knows of all
-/// nodes, and compares the file with the nodes on other machines, which also works before the first start.
+/// Finds nodes that differ in the settings that delete messages. It asks this machine's node for the settings of all
+/// nodes, and compares the configuration file with the nodes on other machines, which also works before the first
+/// start.
 final class RetentionCheck {
     private static final String SUBJECT = "retention";
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -92,7 +93,7 @@ final class RetentionCheck {
             return List.of(Finding.warning(
                     SUBJECT,
                     "not compared: " + url + " does not show its settings to this caller",
-                    "set TRIJET_CREDENTIALS, or look at the warnings of 'trijet status'"));
+                    "set TRIJET_CREDENTIALS, or check the warnings of 'trijet status'"));
         } catch (IOException _) {
             return List.of();
         }

@@ -48,7 +48,7 @@ public final class LogCommand {
 
     /// The option that selects it.
     static final class Format {
-        @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "table", description = "table or json.")
+        @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "table", description = "Output format: table or json.")
         private Output output = Output.table;
     }
 
@@ -64,7 +64,7 @@ public final class LogCommand {
                 names = {"--broker-number", "--group"},
                 paramLabel = "NUMBER",
                 defaultValue = "0",
-                description = "Number of the broker name, from 0 (default: 0).")
+                description = "Index of the broker name, starting at 0 (default: 0).")
         private int shard;
 
         private Place place() throws ConfigException, IOException {
@@ -72,7 +72,7 @@ public final class LogCommand {
             var disk = FileDisk.at(directory);
             var identity = DataDirectory.identity(disk)
                     .orElseThrow(() ->
-                            new ConfigException(directory + " is not a node's data directory: it has no VERSION"));
+                            new ConfigException(directory + " is not a node's data directory: it has no VERSION file"));
             if (!Files.isDirectory(directory.resolve("group-" + shard))) {
                 throw new ConfigException(directory + " has no broker name number " + shard);
             }
@@ -117,8 +117,7 @@ public final class LogCommand {
             name = "messages",
             description = {
                 "Prints every message as a line of JSON, oldest first.",
-                "'trijet send --file' sends such lines again, for messages that a cluster has lost and this node"
-                        + " still has."
+                "'trijet send --file' can resend these lines, to recover messages that the cluster has" + " lost but this node still has."
             },
             mixinStandardHelpOptions = true)
     int messages(
@@ -129,7 +128,7 @@ public final class LogCommand {
                             defaultValue = "0",
                             description = "Skips messages before this position.")
                     long from,
-            @Option(names = "--diverged", description = "Prints the messages of the cut tails in diverged/ instead.")
+            @Option(names = "--diverged", description = "Prints the messages of the truncated log tails in diverged/ instead.")
                     boolean isDiverged)
             throws ConfigException, IOException {
         var place = which.place();
@@ -141,20 +140,19 @@ public final class LogCommand {
             for (int number = 0; number < shards.size(); number++)
                 if (number != which.shard && hasDiverged(place, number))
                     System.err.println(
-                            "trijet: " + shards.get(number) + " has cut tails too: --broker-number " + number);
+                            "trijet: " + shards.get(number) + " also has truncated tails: use --broker-number " + number);
             return Exit.DONE;
         }
         var report = export.print(place.shard(), place.identity().segmentBytes());
         report.damage()
-                .ifPresent(fault -> System.err.println("trijet: stopped at position " + fault.position()
-                        + ", where the log is damaged in file " + fault.file() + ": " + fault.why()));
+                .ifPresent(fault -> System.err.println("trijet: stopped at position " + fault.position() + ", where the log is corrupt in file " + fault.file() + ": " + fault.why()));
         return report.isSound() ? Exit.DONE : Exit.NO;
     }
 
     @Command(
             name = "verify",
             description =
-                    "Checks every record and kept file; exit code 1 if a file, or a record below the durable mark, is damaged.",
+                    "Checks every record and every file of kept messages; exit code 1 if such a file, or a" + " record below the durable position, is corrupt.",
             mixinStandardHelpOptions = true)
     int verify(@Mixin Which which, @Mixin Format format) throws ConfigException, IOException {
         var place = which.place();
@@ -229,7 +227,7 @@ public final class LogCommand {
 
     @Command(
             name = "diverged",
-            description = "Lists the cut tails that are kept in diverged/.",
+            description = "Lists the truncated log tails that are saved in diverged/.",
             mixinStandardHelpOptions = true)
     int diverged(@Mixin Which which, @Mixin Format format) throws ConfigException, IOException {
         var rows = new ArrayList<JsonPage>();
@@ -245,9 +243,7 @@ public final class LogCommand {
         }
         if (format.output == Output.json) System.out.println(JSON.writeValueAsString(rows));
         else
-            System.out.println(Table.of(rows) + rows.size() + " tails, " + bytes
-                    + " bytes; a node keeps at most diverged-count of them and diverged-bytes, and drops the"
-                    + " oldest first");
+            System.out.println(Table.of(rows) + rows.size() + " tails, " + bytes + " bytes; a node keeps them up to the limits diverged-count and diverged-bytes, and" + " deletes the oldest first");
         return Exit.DONE;
     }
 
@@ -262,8 +258,7 @@ public final class LogCommand {
             var report = LogInspection.verify(place.shard(), place.identity().segmentBytes());
             if (!report.isSound()) return conclude(report, true);
             discardIndexes(place.shard(), report.start().position());
-            System.out.println("discarded the indexes from position "
-                    + report.start().position() + " on, of " + counts(report) + "; the next start rebuilds them");
+            System.out.println("discarded the indexes of " + counts(report) + " from position " + report.start().position() + " on; the next start rebuilds them");
         }
         return Exit.DONE;
     }
@@ -279,10 +274,8 @@ public final class LogCommand {
     @Command(
             name = "accept",
             description = {
-                "Lets a node whose data directory is an older copy vote again after its next start.",
-                "For a cluster that was restored as a whole from copies of different moments, or whose other members"
-                        + " are lost for good. Otherwise start the other members: the node gets the missing messages"
-                        + " from them."
+                "Allows a node whose data directory was restored from an older copy to vote again after" + " its next start.",
+                "Use it for a cluster that was restored as a whole from copies taken at different times," + " or whose other members are permanently lost. Otherwise start the other members: the" + " node fetches the missing messages from them."
             },
             mixinStandardHelpOptions = true)
     int accept(
@@ -312,8 +305,7 @@ public final class LogCommand {
             System.out.println(
                     accepted == 0
                             ? "nothing to accept: this node has not run in a version that detects older copies"
-                            : "node " + place.identity().node() + " votes again from its next start on, in " + accepted
-                                    + " of " + shards + " groups");
+                            : "node " + place.identity().node() + " will vote again after its next start, in " + accepted + " of " + shards + " broker names");
         }
         return Exit.DONE;
     }

@@ -20,8 +20,8 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Prints the messages of a log as JSON, one object per line, oldest first. `stored` has the whole stored
-/// message, so that `trijet send --file` can send it again.
+/// Prints the messages of a log as JSON, one object per line, oldest first. `stored` has the whole stored message, so
+/// that `trijet send --file` can resend it.
 record MessageExport(String brokerName, long from, PrintStream to) {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -49,7 +49,7 @@ record MessageExport(String brokerName, long from, PrintStream to) {
         if (!unread.isEmpty())
             throw new IOException(
                     String.join("; ", unread)
-                            + ". All others were printed. If a crash tore a file while it was written, the next one of that position has its messages");
+                            + ". All other messages were printed. If a crash interrupted the writing of a file, the" + " next file for that position has its messages");
     }
 
     /// `position` is that of the record that holds the messages, where a log can be cut.

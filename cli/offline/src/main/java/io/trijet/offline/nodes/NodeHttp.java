@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The control API of one node, as the commands of this program ask it.
+/// The client of one node's control API, for the commands of this program.
 public final class NodeHttp implements AutoCloseable {
     private static final Duration CONNECT = Duration.ofSeconds(2);
 
@@ -23,8 +23,7 @@ public final class NodeHttp implements AutoCloseable {
     private final String url;
     private final Duration patience;
 
-    /// Credentials that may let this program in: copies of tokens, and an environment that may name
-    /// a user (`Credentials.of`).
+    /// This program's credentials: copies of tokens, and an environment that may name a user (`Credentials.of`).
     public record Access(List<Path> tokenFiles, Map<String, String> environment) {
         public Access {
             tokenFiles = List.copyOf(tokenFiles);

@@ -8,8 +8,8 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/// URL of a node's control API. All nodes of a cluster speak either http or https there,
-/// and those on other machines usually have the port of this machine's node.
+/// The URL of a node's control API. All nodes of a cluster use the same scheme, http or https, and those on other
+/// machines usually have the same port as this machine's node.
 public final class NodeUrl {
     private NodeUrl() {}
 

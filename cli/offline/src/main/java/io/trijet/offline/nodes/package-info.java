@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Running nodes as the commands of this program see them: through their control API, never by opening a log.
-/// `NodeUrl` finds it from a configuration, `NodeHttp` asks it and shows what lets this program in.
+/// Access to running nodes for the commands of this program: through their control API, never by opening a log.
+/// `NodeUrl` derives the API's URL from a configuration, and `NodeHttp` calls it with this program's credentials.
 @NullMarked
 package io.trijet.offline.nodes;
 

@@ -23,7 +23,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
             var place = placeOf(user.name());
             UserRules.nameFault(user.name()).ifPresent(why -> faults.add(place, why));
             PlanCheck.require(Gated.USERS, limits, place, faults);
-            if (++userCount > maxUsers) faults.add(place, "there would be more than " + maxUsers + " users: max-users");
+            if (++userCount > maxUsers) faults.add(place, "this would exceed the limit of " + maxUsers + " users (max-users)");
         }
         changedUsers()
                 .forEach(user -> user.password()
@@ -60,13 +60,13 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
                     .getOrDefault(put.user(), Acl.none(put.user()))
                     .with(put);
             if (after.custom().size() + after.defaults().size() > UserRules.MAX_POLICY_ENTRIES)
-                faults.add(place, "at most " + UserRules.MAX_POLICY_ENTRIES + " policies are kept: use prefixes");
+                faults.add(place, "at most " + UserRules.MAX_POLICY_ENTRIES + " policies are allowed: use prefixes");
             if (!RoleName.isRole(put.user())) continue;
             var role = RoleName.of(put.user());
             PlanCheck.require(Gated.ROLES, limits, place, faults);
             UserRules.nameFault(role).ifPresent(why -> faults.add(place, why));
             if (roles.add(role) && roles.size() > UserRules.MAX_ROLES)
-                faults.add(place, "there would be more than " + UserRules.MAX_ROLES + " roles");
+                faults.add(place, "this would exceed the limit of " + UserRules.MAX_ROLES + " roles");
         }
     }
 
@@ -88,7 +88,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
                 || supers.stream().anyMatch(user -> user.isEnabled().orElse(true))) return;
         boolean isDisabled = supers.stream().anyMatch(user -> enabled.contains(user.name()));
         if (!isDisabled && !limits.authenticates()) return;
-        var why = "no enabled super user would be left of " + String.join(", ", enabled) + ": keep one";
+        var why = "no enabled super user would remain: keep one of " + String.join(", ", enabled) + " enabled";
         var named = enabled.stream()
                 .filter(user -> wanted.users().containsKey(user))
                 .findFirst();
@@ -125,7 +125,6 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         if (guardedSteps > 1)
             faults.add(
                     placeOf(supers.getFirst()),
-                    supers.getFirst() + " would be the first super user, and then only super users may make the other"
-                            + " changes: run this command as that user (TRIJET_CREDENTIALS)");
+                    supers.getFirst() + " would be the first super user, after which only super users may make the other" + " changes: run this command as that user (TRIJET_CREDENTIALS)");
     }
 }

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/// What has to be done so that users, roles and their policies are as files want them. `roles` are those that users
-/// are given, and `self` is the user as whom this is done. Pure but for `run` and `finish`.
+/// The changes that make users, roles and their policies match the files. `roles` are those assigned to users, and
+/// `self` is the user that makes the changes. Pure except for `run` and `finish`.
 record AccessPlan(
         String self,
         List<Change> userChanges,
@@ -54,7 +54,7 @@ record AccessPlan(
                     .flatMap(List::stream)
                     .filter(role -> plan.roles.containsKey(name) && !roles.contains(role))
                     .forEach(role -> faults.add(
-                            user.place(), "there is no role " + role + ": a role begins with its first policy"));
+                            user.place(), "role " + role + " does not exist: a role is created by its first policy"));
             plan.policies.compare(acl(name, present), user.policies(), prunes);
         });
         if (prunes && wanted.sections().contains(Section.USERS)) {
@@ -77,7 +77,7 @@ record AccessPlan(
         wanted.roles().forEach((name, role) -> {
             var before = acl(RoleName.asUser(name), present);
             if (role.policies().after(before).isEmpty())
-                faults.add(role.place(), "role " + name + " needs policies: without, there is no such role");
+                faults.add(role.place(), "role " + name + " needs at least one policy to exist");
             policies.compare(before, role.policies(), prunes);
         });
         if (!prunes || !wanted.sections().contains(Section.ROLES)) return;
@@ -94,7 +94,7 @@ record AccessPlan(
     private void create(String name, WantedUser user, Faults faults) {
         if (user.secret().isEmpty()) {
             var why = user.secretTrouble().isEmpty()
-                    ? "'secret: ${NAME}' takes one from the environment, 'secret-file: FILE' from a file"
+                    ? "'secret: ${NAME}' reads one from the environment, 'secret-file: FILE' from a file"
                     : user.secretTrouble();
             faults.add(user.place(), "user " + name + " is new and needs a secret: " + why);
             return;
@@ -111,7 +111,7 @@ record AccessPlan(
         userChanges.add(Change.of(Kind.MAKE, USER, name, details));
     }
 
-    /// A cluster tells secrets to super users alone: whoever cannot compare them changes none.
+    /// A cluster returns secrets only to super users. A caller that cannot compare them does not change them.
     private void update(String name, WantedUser user, UserAccount account) {
         var before = account.info();
         var details = new ArrayList<Detail>();

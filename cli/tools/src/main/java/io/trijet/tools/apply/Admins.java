@@ -5,5 +5,5 @@ import io.trijet.tools.wire.ClusterAdmin;
 import io.trijet.tools.wire.SettingsAdmin;
 import io.trijet.tools.wire.UserAdmin;
 
-/// The ways to ask a cluster and to change it, one for each kind of things that files describe.
+/// The admin clients that read and change a cluster, one for each kind of resource that the files describe.
 public record Admins(ClusterAdmin cluster, UserAdmin users, SettingsAdmin settings) {}

@@ -4,8 +4,8 @@ package io.trijet.tools.apply;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// One difference between the files and the cluster, for people and programs. `brokers` are those that have it;
-/// none for all of them.
+/// One difference between the files and the cluster, for display and for JSON output. `brokers` are those that have the
+/// difference; empty if all do.
 public record Change(Kind kind, String what, String name, List<Detail> settings, List<String> brokers) {
     /// What happens to it.
     public enum Kind {

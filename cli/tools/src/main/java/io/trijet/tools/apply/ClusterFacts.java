@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What decides whether a cluster accepts a plan, besides what the plan changes: its limits and the names that it has.
+/// The facts, besides what a plan changes, that determine whether a cluster accepts it: the cluster's limits and
+/// existing names.
 ///
 /// `topics` are those that count against `max-topics`, and `systemTopics` the others. Names are read only if the files
 /// need them; `users` is also empty if this user may not list them.

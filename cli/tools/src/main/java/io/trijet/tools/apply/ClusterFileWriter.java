@@ -25,11 +25,11 @@ import org.yaml.snakeyaml.representer.Representer;
 import org.yaml.snakeyaml.resolver.Resolver;
 import org.yaml.snakeyaml.serializer.Serializer;
 
-/// Writes what a cluster has as a file that `ClusterFiles` reads, without secrets. Pure.
+/// Writes a cluster's state, without secrets, as a file that `ClusterFiles` can read. Pure.
 public final class ClusterFileWriter {
     private ClusterFileWriter() {}
 
-    /// The file's sections, as maps, lists, texts, numbers and truth values.
+    /// The file's sections, as maps, lists, strings, numbers and Booleans.
     public static Map<String, Object> describe(PresentState present) {
         var sections = new LinkedHashMap<String, Object>();
         var topics = named(Settings.OF_DEAD_LETTERS, present.topics(Names::isDeadLetterTopic));
@@ -100,7 +100,7 @@ public final class ClusterFileWriter {
             serializer.serialize(representer.represent(sections));
             serializer.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("a text takes everything", e);
+            throw new UncheckedIOException("writing to a string cannot fail", e);
         }
         return text.toString();
     }

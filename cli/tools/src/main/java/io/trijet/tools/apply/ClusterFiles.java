@@ -26,9 +26,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Reads what files say of a cluster. All documents of all files are one description: nothing may be in it twice.
+/// Reads the files that describe a cluster. All documents of all files form one description, in which nothing may
+/// appear twice.
 ///
-/// Owned by one thread, for one reading.
+/// Owned by one thread, and used for one read.
 public final class ClusterFiles {
     /// Sections that begin so are ignored, as in Docker Compose: they hold anchors.
     private static final String EXTENSION_PREFIX = "x-";
@@ -62,7 +63,7 @@ public final class ClusterFiles {
             throw new Failure(
                     ExitCode.CONFIGURATION,
                     String.join(", ", files.emptyFiles) + ": empty, so there is nothing to compare or apply",
-                    "the sections are " + String.join(", ", Section.KEYS) + "; trijet export prints a cluster's");
+                    "the sections are " + String.join(", ", Section.KEYS) + "; trijet export prints them for a cluster");
         return new WantedState(
                 files.sections,
                 files.topics,
@@ -110,7 +111,7 @@ public final class ClusterFiles {
                 else
                     faults.add(
                             member.place(),
-                            "there is no section '" + member.key() + "': "
+                            "unknown section '" + member.key() + "': "
                                     + NearestName.hint(member.key(), Section.KEYS));
             }
         }
@@ -122,11 +123,11 @@ public final class ClusterFiles {
         sections.add(section);
         places.addSection(section, all.place());
         if (all.value().isNothing())
-            faults.add(all.place(), all.key() + " is empty: write '" + all.key() + ": {}' if there shall be none");
+            faults.add(all.place(), all.key() + " is empty: write '" + all.key() + ": {}' if there should be none");
         for (var member : all.value().members("names with their settings", faults)) {
             var before = places.add(section, member);
             if (before.isPresent()) {
-                faults.add(member.place(), "'" + member.key() + "' is also at " + before.get());
+                faults.add(member.place(), "'" + member.key() + "' is already defined at " + before.get());
                 continue;
             }
             var name = member.key();
@@ -159,7 +160,7 @@ public final class ClusterFiles {
         if (Names.isDeadLetterTopic(topic))
             return NameRules.groupFault(Names.groupOf(topic).orElseThrow(), Limits.DEFAULT);
         return PresentState.isOfSystem(topic)
-                ? Optional.of("topic " + topic + " is one of the cluster's own")
+                ? Optional.of("topic " + topic + " is a system topic")
                 : NameRules.topicFault(topic, Limits.DEFAULT);
     }
 

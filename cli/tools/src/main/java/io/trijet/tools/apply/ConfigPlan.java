@@ -14,8 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What has to be done so that topics, or consumer groups, are as files want them: settings to put on each broker
-/// name, and names to delete. Each broker name is compared by itself: a change may have been interrupted between two.
+/// The changes that make topics, or consumer groups, match the files: settings to put on each broker name, and names to
+/// delete. Each broker name is compared separately, because an earlier change may have been interrupted between two.
 /// Pure.
 record ConfigPlan<C extends NamedConfig<C>>(
         List<Change> changes, SortedMap<String, List<C>> puts, List<String> deletions) {

@@ -9,7 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// What is wrong with the files. All of it is told at once, each with its place.
+/// The errors in the files. All are reported together, each with its location.
 final class Faults {
     private static final int MOST = 20;
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 
-/// Says how many messages a change of a topic deletes or hides. Asks the leaders, and changes nothing.
+/// Reports how many messages a change of a topic deletes or hides. Queries the leaders, and changes nothing.
 ///
 /// A number that a leader does not return, for any reason, is reported as unknown.
 record LossWarnings(TopicAdmin admin, long nowMillis) {
@@ -47,8 +47,7 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
         shorterTime(steps).ifPresent(warnings::add);
         var timeless = where(steps, (was, is) -> time(was).isPresent() && time(is).isEmpty());
         if (!timeless.isEmpty())
-            warnings.add("without its retention of " + ReservedTime.of(timeless.getFirst().before)
-                    + " it is kept as long as the log; if that is shorter, this deletes "
+            warnings.add("without its retention of " + ReservedTime.of(timeless.getFirst().before) + " the topic falls back to the log's retention; if that is shorter, this deletes "
                     + sum(timeless, (_, stats) -> MessageCount.someOf(stored(stats, _ -> true))));
         var smaller = where(steps, (was, is) -> bytes(is) < bytes(was));
         if (!smaller.isEmpty())
@@ -56,7 +55,7 @@ record LossWarnings(TopicAdmin admin, long nowMillis) {
                     + sum(smaller, this::tooLarge).roughly() + " now");
         var narrower = where(steps, (was, is) -> is.readQueues() < was.readQueues());
         var hidden = sum(narrower, (step, stats) -> inQueues(stats, queueId -> queueId >= step.after.readQueues()));
-        if (!hidden.isZero()) warnings.add("fewer read queues hide " + hidden + " from consumers");
+        if (!hidden.isZero()) warnings.add("reducing the read queues hides " + hidden + " from consumers");
         return warnings;
     }
 

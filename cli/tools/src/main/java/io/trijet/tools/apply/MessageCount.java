@@ -3,7 +3,8 @@ package io.trijet.tools.apply;
 
 import java.util.OptionalLong;
 
-/// How many messages a change affects, of how many. Pure. An empty number is unknown, and stays so in a sum.
+/// The number of messages that a change affects, and the total. Pure. An empty number is unknown, and makes any sum
+/// unknown.
 record MessageCount(OptionalLong affected, OptionalLong stored) {
     static final MessageCount NONE = of(0, 0);
     static final MessageCount UNKNOWN = new MessageCount(OptionalLong.empty(), OptionalLong.empty());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
-/// A line and a column of a file, both from 1 on.
+/// A line and a column of a file, both starting at 1.
 record Place(String file, int line, int column) {
     /// As compilers write it.
     @Override

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Where the files have each name of a section, and each of its values: for faults that only the cluster shows.
+/// The location in the files of each name of a section and each of its values, for errors that are only found by
+/// comparing with the cluster.
 ///
 /// Filled while the files are read, by one thread.
 final class Places {

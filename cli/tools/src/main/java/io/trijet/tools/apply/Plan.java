@@ -14,10 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// All that has to be done so that a cluster is as files want it.
+/// All changes that make a cluster match the files.
 ///
-/// Each step can be done twice, and what is done is not planned again: after an interruption the same files are
-/// applied once more.
+/// Each step is idempotent, and completed steps are not planned again: after an interruption, apply the same files
+/// again.
 public record Plan(
         SettingsPlan settings,
         AccessPlan access,

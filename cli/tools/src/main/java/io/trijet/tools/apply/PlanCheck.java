@@ -27,9 +27,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Finds what a cluster would reject in a plan, before anything is changed, and where the files say it. Pure.
+/// Finds what a cluster would reject in a plan, with the locations in the files, before anything is changed. Pure.
 ///
-/// Limits count as they are once the plan's own settings are made. One that the cluster does not report is not checked.
+/// Limits are checked with the values that they have after the plan's own settings are applied. A limit that the
+/// cluster does not report is not checked.
 public record PlanCheck(WantedState wanted, PresentState present, Plan plan, ClusterFacts facts) {
     /// Throws with all that would be rejected.
     public void requireAccepted() throws Failure {
@@ -45,15 +46,15 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
         var name = topic.name();
         Function<String, Place> at = key -> wanted.places().of(Section.TOPICS, name, key);
         if (facts.systemTopics().contains(name))
-            faults.add(wanted.places().of(Section.TOPICS, name), "topic " + name + " is one of the cluster's own");
+            faults.add(wanted.places().of(Section.TOPICS, name), "topic " + name + " is a system topic");
         int most = limit(CatalogLimits.MAX_QUEUES);
-        var tooMany = "a topic has at most " + most + " queues: " + CatalogLimits.MAX_QUEUES;
+        var tooMany = "a topic can have at most " + most + " queues: " + CatalogLimits.MAX_QUEUES;
         if (topic.writeQueues() > most) faults.add(at.apply("queues"), tooMany);
         else if (topic.readQueues() > most) faults.add(at.apply("read-queues"), tooMany);
         var hours = new TreeMap<>(topic.attributes());
         hours.keySet().retainAll(Set.of(Attributes.RESERVE_TIME));
         if (Attributes.OF_TOPIC.fault(name, Collections.emptySortedMap(), hours).isPresent())
-            faults.add(at.apply("retention"), "retention is at most 99 years");
+            faults.add(at.apply("retention"), "retention can be at most 99 years");
         if (!ReservedTime.of(topic).isEmpty())
             require(Gated.TOPIC_RETENTION, facts.limits(), at.apply("retention"), faults);
         if (!ReservedSize.of(topic).isEmpty())
@@ -72,7 +73,7 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
 
     static void require(Gated feature, CatalogLimits limits, Place place, Faults faults) {
         if (limits.unavailable().contains(feature))
-            faults.add(place, "this needs the upgrade to be finished: run 'trijet upgrade --finish'");
+            faults.add(place, "this requires a finished upgrade: run 'trijet upgrade --finish'");
     }
 
     /// What is pruned makes no room: it is deleted last. Each group has a retry topic.
@@ -101,7 +102,7 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
 
     private boolean exceeds(Set<String> names, String key, Place place, Faults faults) {
         if (names.size() <= limit(key)) return false;
-        faults.add(place, "with this there would be " + names.size() + ", and " + key + " is " + limit(key));
+        faults.add(place, "this would make the total " + names.size() + ", but " + key + " is " + limit(key));
         return true;
     }
 
@@ -155,7 +156,7 @@ public record PlanCheck(WantedState wanted, PresentState present, Plan plan, Clu
         if (inCluster.contains(name) || inFiles.contains(name)) return Optional.empty();
         var known = new TreeSet<>(inCluster);
         known.addAll(inFiles);
-        return Optional.of(": note: there is no " + what + " " + name
+        return Optional.of(": note: unknown " + what + " " + name
                 + NearestName.of(name, known)
                         .map(near -> "; did you mean '" + near + "'?")
                         .orElse(""));

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Which policies of users and roles have to be put and removed. Pure.
+/// The policies of users and roles that must be put or removed. Pure.
 record PolicyPlan(List<Change> changes, List<Acl> puts, List<Removal> removals) {
     /// The policy for one resource, which goes.
     record Removal(String user, String resource, boolean isDefault) {}

@@ -45,7 +45,7 @@ record PolicyReader(Faults faults) {
                     continue;
                 }
                 var texts = part.value().texts();
-                if (texts.isEmpty()) faults.add(part.value().place(), part.key() + " is a list of words");
+                if (texts.isEmpty()) faults.add(part.value().place(), part.key() + " must be a list of words");
                 if (part.key().equals(FROM)) sources.addAll(texts.orElse(List.of()));
                 else {
                     decisions.add(part.key());
@@ -56,7 +56,7 @@ record PolicyReader(Faults faults) {
                 policy(member, actions, sources, decisions.getFirst()).ifPresent(entries::add);
             else
                 faults.add(
-                        member.place(), "a policy either allows or denies: '" + member.key() + ": { allow: [Pub] }'");
+                        member.place(), "a policy must either allow or deny: '" + member.key() + ": { allow: [Pub] }'");
         }
         return entries;
     }

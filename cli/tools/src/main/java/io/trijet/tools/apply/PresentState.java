@@ -21,9 +21,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// What a cluster has, without what is the system's but with its dead-letter topics: topics and groups by broker name,
-/// users and policies by user,
-/// quotas and settings by scope. Policies of roles are there by `RoleName`.
+/// A cluster's current state, without system resources but with dead-letter topics: topics and groups by broker name,
+/// users and policies by user, quotas and settings by scope. Policies of roles are keyed by `RoleName`.
 public record PresentState(
         SortedMap<String, SortedMap<String, TopicConfig>> topics,
         SortedMap<String, SortedMap<String, GroupConfig>> groups,

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// How much room a topic's messages may take on each broker name, as people write it: the attribute `reserve.size`.
-/// Pure.
+/// The human-readable form of the attribute `reserve.size`: the space that a topic's messages may use on each broker
+/// name. Pure.
 public final class ReservedSize {
     private static final String DEFAULT = "default";
     private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
@@ -25,8 +25,7 @@ public final class ReservedSize {
     /// The change of the topic's attributes for `500MiB`, `10GiB` or `default`.
     public static String change(String size) {
         var value = canonical(size)
-                .orElseThrow(() -> new IllegalArgumentException("a topic's size is a number with its unit, such as"
-                        + " 500MiB, 10GB or 1.5TiB, or 'default'; was '" + size + "'"));
+                .orElseThrow(() -> new IllegalArgumentException("a topic's size must be a number with a unit, such as 500MiB, 10GB or 1.5TiB, or" + " 'default'; was '" + size + "'"));
         return "+" + Attributes.RESERVE_SIZE + "=" + attribute(value);
     }
 

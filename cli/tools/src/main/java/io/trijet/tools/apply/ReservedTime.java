@@ -8,8 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// How long a topic's messages are kept, as people write it: RocketMQ's attribute `reserve.time` counts hours.
-/// Pure.
+/// The human-readable form of a topic's retention time. RocketMQ's attribute `reserve.time` is in hours. Pure.
 public final class ReservedTime {
     private static final String DEFAULT = "default";
     private static final String NONE = "-1";
@@ -47,7 +46,7 @@ public final class ReservedTime {
 
     private static String hours(String time) {
         if (time.equals(DEFAULT)) return NONE;
-        var wrong = "a topic's retention is a whole number of hours, as 12h or 30d, or 'default'; was '" + time + "'";
+        var wrong = "a topic's retention must be a whole number of hours, such as 12h or 30d, or 'default';" + " was '" + time + "'";
         Duration kept;
         try {
             kept = Units.duration(time);

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A group's own retry delays as people write them: `1s,10s,5m`, or `default`. Pure.
+/// The human-readable form of a consumer group's retry delays: `1s,10s,5m`, or `default`. Pure.
 public final class RetryDelays {
     private static final String DEFAULT = "default";
 

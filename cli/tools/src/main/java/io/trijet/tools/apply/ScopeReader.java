@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Reads what a file sets for one user, client or topic, for a node or the cluster: values by the keys that the
-/// cluster has for them.
+/// Reads the values that a file sets for one user, client, topic or node, or for the cluster, under the cluster's own
+/// keys.
 record ScopeReader(Faults faults) {
     static final List<String> QUOTAS =
             Arrays.stream(QuotaKind.values()).map(QuotaKind::option).toList();
@@ -24,8 +24,7 @@ record ScopeReader(Faults faults) {
         if (SettingScope.parse(scope.key()).filter(ScopeReader::hasQuotas).isEmpty())
             faults.add(
                     scope.place(),
-                    "'" + scope.key()
-                            + "' has no quotas: write user:NAME, client:ID, topic:NAME or group:NAME, or * for the name");
+                    "'" + scope.key() + "' is not a quota entity: use user:NAME, client:ID, topic:NAME or group:NAME, with * for" + " any name");
         var quotas = new TreeMap<String, String>();
         for (var member : scope.value().members("quotas, such as 'in: 1000/s'", faults)) {
             var kind = Arrays.stream(QuotaKind.values())
@@ -49,7 +48,7 @@ record ScopeReader(Faults faults) {
     /// The cluster knows which there are: it is asked before anything is changed.
     SortedMap<String, String> settings(Member scope) {
         if (SettingScope.parse(scope.key()).filter(known -> !hasQuotas(known)).isEmpty())
-            faults.add(scope.place(), "'" + scope.key() + "' has no settings: write cluster or node:NAME");
+            faults.add(scope.place(), "'" + scope.key() + "' is not a settings scope: use cluster or node:NAME");
         var settings = new TreeMap<String, String>();
         for (var member : scope.value().members("settings, such as 'retention: 48h'", faults)) {
             var text = member.value().text();

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Finds the secrets that a file names: `${NAME}` in the environment, or the text of another file.
+/// Resolves the secrets that a file references: `${NAME}` in the environment, or the contents of another file.
 ///
-/// One that is not there is not given, so that who has no secrets can still compare a file with a cluster. Any other
-/// kind of variable or template is an error, because its text would become the secret.
+/// A missing secret is treated as unspecified, so that a user without the secrets can still compare a file with a
+/// cluster. Any other kind of variable or template is an error, because its text would become the secret.
 record SecretSource(Map<String, String> environment) {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
 
@@ -36,8 +36,7 @@ record SecretSource(Map<String, String> environment) {
             return Found.of(text, "the secret is empty");
         faults.add(
                 value.place(),
-                "this looks like a placeholder: a secret is a text, or one ${NAME} alone; if the secret really looks"
-                        + " like this, pass it in ${NAME}");
+                "this looks like a placeholder: a secret must be literal text or a single ${NAME}; if" + " the secret really looks like this, pass it in ${NAME}");
         return Found.NONE;
     }
 

@@ -15,10 +15,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The keys that a file has for each topic, or for each consumer group. What a file does not name stays as it is.
+/// The keys that a file can have for each topic, or for each consumer group. Settings that a file omits stay unchanged.
 ///
-/// `usual` is what a name has before anything is set, `initial` what is set for a new one unless the file says
-/// otherwise. One that exists and `staysPut` is not created on the broker names that lack it.
+/// `usual` holds the defaults before anything is set, and `initial` what is set for a new name unless the file
+/// overrides it. A name that exists and `staysPut` is not created on the broker names that lack it.
 record Settings<C extends NamedConfig<C>>(
         String what,
         Function<String, C> usual,
@@ -109,7 +109,7 @@ record Settings<C extends NamedConfig<C>>(
                             (group, count) -> group.with(one("retryQueueNums", count))),
                     new Setting<>(
                             "retry-delays",
-                            new Values("durations, as 1s,10s,5m, or default", RetryDelays::canonical),
+                            new Values("durations, such as 1s,10s,5m, or default", RetryDelays::canonical),
                             RetryDelays::of,
                             RetryDelays::with),
                     new Setting<>(
@@ -119,7 +119,7 @@ record Settings<C extends NamedConfig<C>>(
                             (group, percent) -> group.withAttributes(
                                     attribute(group.attributes(), Attributes.PRIORITY_FACTOR, percent)))));
 
-    /// One member that changes. Numbers and truth values are read from texts, too.
+    /// One member that changes. Numbers and Booleans are also parsed from strings.
     static JsonObject one(String member, String value) {
         return JsonObject.builder().put(member, value).build();
     }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What has to be set and removed, by scope, so that quotas and settings are as files want them. Pure but for `run`
-/// and `delete`.
+/// The values to set and remove, by scope, so that quotas and settings match the files. Pure except for `run` and
+/// `delete`.
 record SettingsPlan(
         List<Change> changes,
         SortedMap<String, SortedMap<String, String>> sets,
@@ -70,8 +70,7 @@ record SettingsPlan(
         return changes.stream()
                 .filter(change -> change.name().contains(" " + RETENTION))
                 .filter(change -> change.settings().stream().noneMatch(detail -> isIncrease(change, detail)))
-                .map(change -> change + ": if the nodes keep more now, this deletes an unknown number of messages of"
-                        + " all topics without a longer retention of their own")
+                .map(change -> change + ": if the nodes currently retain more, this deletes an unknown number of messages from" + " all topics that have no longer retention of their own")
                 .toList();
     }
 

@@ -61,7 +61,7 @@ record UserReader(SecretSource secrets, PolicyReader policyReader, Faults faults
 
     private Optional<List<String>> names(Member member) {
         var names = member.value().texts();
-        if (names.isEmpty()) faults.add(member.value().place(), member.key() + " is a list of names");
+        if (names.isEmpty()) faults.add(member.value().place(), member.key() + " must be a list of names");
         return names;
     }
 }

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Values that a setting takes. `expected` tells people which; `read` gives a value its one spelling, and is empty
-/// for what is none.
+/// The valid values of a setting. `expected` describes them for error messages; `read` returns a value's canonical
+/// spelling, or empty if it is invalid.
 record Values(String expected, Function<String, Optional<String>> read) {
     static final Values TRUTH =
             new Values("true or false", text -> BooleanWords.read(text).map(String::valueOf));
 
     static final Values RETENTION =
-            new Values("a number of hours or days, as 12h or 30d, or default", ReservedTime::canonical);
+            new Values("a number of hours or days, such as 12h or 30d, or default", ReservedTime::canonical);
     static final Values RETENTION_SIZE =
-            new Values("a size in bytes with its unit, as 500MiB or 10GB, or default", ReservedSize::canonical);
+            new Values("a size with a unit, such as 500MiB or 10GB, or default", ReservedSize::canonical);
 
     /// In any letter case.
     static Values oneOf(String... words) {

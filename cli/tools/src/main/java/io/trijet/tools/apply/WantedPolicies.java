@@ -6,7 +6,7 @@ import io.trijet.protocol.access.PolicyEntry;
 import java.util.List;
 import java.util.Optional;
 
-/// What a file says of the policies of a user or role. What is empty stays as it is.
+/// The desired policies of a user or role, from a file. Empty fields stay unchanged.
 record WantedPolicies(Optional<List<PolicyEntry>> custom, Optional<List<PolicyEntry>> defaults) {
     /// All of them, where there were `before`.
     Acl after(Acl before) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.trijet.tools.apply;
 
-/// What a file says of a role.
+/// The desired state of a role, from a file.
 record WantedRole(Place place, WantedPolicies policies) {}

@@ -16,10 +16,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// What files say of a cluster. Of topics and groups these are values by name and key of `Settings`, of quotas and
-/// settings by scope and by the cluster's own key.
+/// The desired state of a cluster, from files. Topics and groups have values by name and key of `Settings`; quotas and
+/// settings have them by scope and the cluster's own key.
 ///
-/// `sections` are those that any file has: of others nothing is asked, changed or deleted. `emptyFiles` have none.
+/// `sections` are those present in any file; other sections are not read, changed or deleted. `emptyFiles` have no
+/// section.
 public record WantedState(
         Set<Section> sections,
         SortedMap<String, Map<String, String>> topics,

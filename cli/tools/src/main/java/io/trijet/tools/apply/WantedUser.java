@@ -4,8 +4,8 @@ package io.trijet.tools.apply;
 import java.util.List;
 import java.util.Optional;
 
-/// What a file says of a user. What is empty stays as it is. `secretTrouble` says why there is no secret
-/// although the file names one.
+/// The desired state of a user, from a file. Empty fields stay unchanged. `secretTrouble` says why there is no secret
+/// although the file references one.
 record WantedUser(
         Place place,
         Optional<String> secret,

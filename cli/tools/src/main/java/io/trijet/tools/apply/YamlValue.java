@@ -27,10 +27,10 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/// One value of a YAML file, which knows its place.
+/// One value of a YAML file, with its location.
 ///
-/// Scalars are texts as they were written: a topic called `no` or `007` keeps its name, and whoever expects a number
-/// reads one.
+/// Scalars are kept as the strings that were written, so a topic called `no` or `007` keeps its name. Callers that
+/// expect a number parse it.
 record YamlValue(String file, Node node) {
     private static final String MERGE = "<<";
 
@@ -135,13 +135,13 @@ record YamlValue(String file, Node node) {
             var key = new YamlValue(file, tuple.getKeyNode());
             var value = new YamlValue(file, tuple.getValueNode());
             if (!(key.node instanceof ScalarNode name)) {
-                faults.add(key.place(), "a key is one word");
+                faults.add(key.place(), "a key must be a single word");
                 continue;
             }
             if ((name.getValue() + value.text().orElse("")).indexOf(ConfigText.REPLACEMENT) >= 0)
                 faults.add(key.place(), "this line is not UTF-8: save the file as UTF-8");
             var before = name.getValue().equals(MERGE) ? null : seen.putIfAbsent(name.getValue(), key.place());
-            if (before != null) faults.add(key.place(), "'" + name.getValue() + "' is also in line " + before.line());
+            if (before != null) faults.add(key.place(), "'" + name.getValue() + "' is already defined on line " + before.line());
             else members.add(new Member(name.getValue(), key.place(), value));
         }
         return members;

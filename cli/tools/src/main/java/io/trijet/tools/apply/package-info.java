@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Topics, consumer groups, users, roles, quotas and settings as files describe them. `ClusterFiles` reads the
-/// files, `Settings` has the keys, `Plan` compares them with `PresentState` and makes the changes, and `PlanCheck`
-/// finds before that what the cluster would reject.
+/// Declarative management of topics, consumer groups, users, roles, quotas and settings. `ClusterFiles` reads the
+/// files, `Settings` defines the keys, `Plan` compares them with `PresentState` and makes the changes, and `PlanCheck`
+/// finds beforehand what the cluster would reject.
 @NullMarked
 package io.trijet.tools.apply;
 

@@ -23,12 +23,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "acl",
         header = "List and change permissions",
-        description = "Looks at and changes what users and roles may do.")
+        description = "Lists and changes the permissions of users and roles.")
 public final class AclCommand {
     /// One policy entry, as it is shown.
     record Row(String user, String resource, String actions, String from, String decision) {}
 
-    @Command(description = "What each user may do.")
+    @Command(description = "Lists the permissions of each user.")
     int list(@Mixin BrokerContext context) throws Failure {
         var rows = new ArrayList<Row>();
         for (var acl : context.users().acls())
@@ -48,14 +48,14 @@ public final class AclCommand {
 
     /// A policy for one user and some resources.
     static final class Policy {
-        @Parameters(index = "0", paramLabel = "USER", description = "or Role:NAME, for all users with this role")
+        @Parameters(index = "0", paramLabel = "USER", description = "a user, or Role:NAME for all users with that role")
         private String user = "";
 
         @Parameters(
                 index = "1",
                 paramLabel = "ACTIONS",
                 split = ",",
-                description = "Pub, Sub, Create, Update, Delete, Get, List or All, with commas between")
+                description = "Pub, Sub, Create, Update, Delete, Get, List or All, separated by commas")
         private List<String> actions = List.of();
 
         @Parameters(
@@ -69,7 +69,7 @@ public final class AclCommand {
                 names = "--from",
                 split = ",",
                 paramLabel = "ADDRESS",
-                description = "only for clients at these addresses, or in these ranges as 10.1.0.0/16")
+                description = "only for clients at these addresses, or in ranges such as 10.1.0.0/16")
         private List<String> sources = List.of();
 
         int put(CommandContext context, String decision) throws Failure {
@@ -87,12 +87,12 @@ public final class AclCommand {
         }
     }
 
-    @Command(description = "Allows a user something: trijet acl allow team-a Pub,Sub 'Topic:a-*' 'Group:a-*'")
+    @Command(description = "Grants permissions to a user: trijet acl allow team-a Pub,Sub 'Topic:a-*' 'Group:a-*'")
     int allow(@Mixin BrokerContext context, @Mixin Policy policy) throws Failure {
         return policy.put(context, "Allow");
     }
 
-    @Command(description = "Denies a user something that a wider policy allows.")
+    @Command(description = "Denies a user actions that a broader policy allows.")
     int deny(@Mixin BrokerContext context, @Mixin Policy policy) throws Failure {
         return policy.put(context, "Deny");
     }
@@ -103,7 +103,7 @@ public final class AclCommand {
             @Parameters(paramLabel = "USER") String user,
             @Parameters(arity = "0..1", paramLabel = "RESOURCE", description = "default: all")
                     Optional<String> resource,
-            @Option(names = "--if-exists", description = "a policy that does not exist is no error") boolean mayLack)
+            @Option(names = "--if-exists", description = "do not fail if the policy does not exist") boolean mayLack)
             throws Failure {
         var name = resource.orElse("");
         if (!mayLack && KnownNames.lacksPolicy(context.users(), user, resource))

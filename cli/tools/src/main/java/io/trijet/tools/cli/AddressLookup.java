@@ -69,11 +69,11 @@ final class AddressLookup {
         if (!answering.isEmpty()) return List.copyOf(answering.keySet());
         throw new Failure(
                 ExitCode.UNREACHABLE,
-                "this command needs a node's HTTP, and none was found for the name servers " + nameServers
+                "this command needs a node's HTTP API, and none was found for the name servers " + nameServers
                         + advertised
-                                .map(node -> ": " + node.url() + " does not answer from here, or rejects this user")
+                                .map(node -> ": " + node.url() + " is unreachable from here, or rejects this user")
                                 .orElse(""),
-                "check --namesrv or NAMESRV_ADDR and TRIJET_CREDENTIALS, or name a node with --url http://HOST:8071");
+                "check --namesrv or NAMESRV_ADDR and TRIJET_CREDENTIALS, or specify a node with --url" + " http://HOST:8071");
     }
 
     private static List<String> advertisedNodes(AdvertisedNode first) throws Failure {
@@ -87,7 +87,7 @@ final class AddressLookup {
         return found;
     }
 
-    /// The URLs that the live nodes of this node's cluster advertise. None if it does not tell this user.
+    /// The URLs that the live nodes of this node's cluster advertise. Empty if this user may not read them.
     static List<String> advertisedBeside(String url, NodeStatus node) {
         return AdvertisedNode.first(clientAddresses(url, node)).stream()
                 .filter(own -> own.clusterId().equals(node.clusterId()))
@@ -119,7 +119,7 @@ final class AddressLookup {
         throw new Failure(
                 ExitCode.UNREACHABLE,
                 "this command needs a name server, and none was found for " + String.join(", ", urls),
-                "name it with --namesrv HOST:9876");
+                "specify it with --namesrv HOST:9876");
     }
 
     private static boolean listensAtAny(String url, NodeStatus node, List<Address> nameServers) {
@@ -171,7 +171,7 @@ final class AddressLookup {
         for (var url : urls) if (status(url).isPresent()) answering.add(url);
         if (answering.isEmpty())
             throw new Failure(
-                    ExitCode.UNREACHABLE, "no node answers at " + String.join(", ", urls), "name the lab with --url");
+                    ExitCode.UNREACHABLE, "no node is responding at " + String.join(", ", urls), "specify the lab with --url");
         try (var api = lab.open()) {
             return interruptibly(() -> api.get("/v1/cluster", LabCluster.class, TIMEOUT)).nodes().stream()
                     .anyMatch(node -> answering.stream().anyMatch(url -> isSameServer(url, "http://" + node.http())));

@@ -20,16 +20,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet apply`: makes a cluster's topics, consumer groups, users, roles, quotas and settings as files describe
-/// them.
+/// `trijet apply`: makes a cluster's topics, consumer groups, users, roles, quotas and settings match their description
+/// in files.
 @Command(
         name = "apply",
         header = "Create topics, groups, users and quotas from a file",
         description = {
-            "Creates and changes topics, consumer groups, users, roles, policies, quotas and settings as"
-                    + " files describe them.",
-            "Can be repeated: what is already so stays, and an interrupted run is finished by the next."
-                    + " docs/apply.md has the files' keys."
+            "Creates and changes topics, consumer groups, users, roles, policies, quotas and" + " settings to match their description in files.",
+            "The command is idempotent: what already matches is left unchanged, and the next run" + " completes an interrupted one. docs/apply.md lists the keys."
         })
 public final class ApplyCommand implements Callable<Integer> {
     @Mixin
@@ -39,16 +37,15 @@ public final class ApplyCommand implements Callable<Integer> {
             names = {"-f", "--file"},
             required = true,
             paramLabel = "FILE",
-            description = "YAML; a directory for all .yaml files in it, - for the standard input; several make one"
-                    + " description")
+            description = "a YAML file, a directory of .yaml files, or - for standard input; several are merged" + " into one description")
     private List<String> files = List.of();
 
-    @Option(names = "--dry-run", description = "only show what would change. Exit code 0: nothing, 1: something")
+    @Option(names = "--dry-run", description = "only show what would change. Exit code 0: no changes, 1: changes")
     private boolean isDryRun;
 
     @Option(
             names = "--prune",
-            description = "also delete what the cluster has and the files have not, of each kind that they name")
+            description = "also delete what exists in the cluster but not in the files, for each section that the" + " files have")
     private boolean prunes;
 
     @Mixin
@@ -83,7 +80,7 @@ public final class ApplyCommand implements Callable<Integer> {
                     e.code(),
                     String.valueOf(e.getMessage()),
                     (e.hint().isEmpty() ? "" : e.hint() + "\n  ")
-                            + "what was done stays: the same command does the rest",
+                            + "the changes made so far remain: run the same command to finish",
                     e);
         }
         show(plan, warnings);
@@ -98,7 +95,7 @@ public final class ApplyCommand implements Callable<Integer> {
             if (!confirmation.isAvailable()) {
                 Confirmation.print(warnings, context.output::tell);
                 throw new Failure(
-                        ExitCode.REFUSED, "this would delete\n" + names, "--yes does it; nothing was changed");
+                        ExitCode.REFUSED, "this would delete\n" + names, "confirm with --yes; nothing was changed");
             }
             all.addFirst("--prune deletes\n" + names);
         }
@@ -111,7 +108,7 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     private String text(List<Change> changes) {
-        if (changes.isEmpty()) return "the cluster is as the files say\n";
+        if (changes.isEmpty()) return "the cluster matches the files\n";
         var lines = changes.stream().map(change -> change + "\n").collect(Collectors.joining());
         Map<Change.Kind, Long> counts =
                 changes.stream().collect(Collectors.groupingBy(Change::kind, Collectors.counting()));

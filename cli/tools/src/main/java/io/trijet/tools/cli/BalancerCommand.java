@@ -18,10 +18,10 @@ import picocli.CommandLine.Option;
 /// `trijet balancer`: the configuration of HAProxy for this cluster.
 @Command(
         name = "balancer",
-        header = "Print the configuration of HAProxy for this cluster",
+        header = "Print an HAProxy configuration for this cluster",
         description = {
-            "Asks every node for its ports, and prints a haproxy.cfg that gives clients one address for the cluster.",
-            "Once it runs, the nodes need the key public-host. Ports for later broker names are included; run it again when nodes come or go."
+            "Queries every node for its ports, and prints a haproxy.cfg that gives clients one" + " address for the cluster.",
+            "Once HAProxy is running, set the key public-host on the nodes. Ports for future broker" + " names are included; run the command again when nodes are added or removed."
         })
 public final class BalancerCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -39,7 +39,7 @@ public final class BalancerCommand implements Callable<Integer> {
             names = "--source",
             paramLabel = "ADDRESS",
             description =
-                    "the IP address from which it connects to the nodes, if proxy-protocol-from needs a particular one")
+                    "the IP address from which HAProxy connects to the nodes, if proxy-protocol-from" + " requires a particular one")
     private Optional<String> source = Optional.empty();
 
     record Outcome(String haproxy) {}
@@ -58,7 +58,7 @@ public final class BalancerCommand implements Callable<Integer> {
             throw new Failure(
                     ExitCode.CONFIGURATION,
                     String.valueOf(e.getMessage()),
-                    "correct the nodes' files and restart them: docs/deploy.md, \"One address\"",
+                    "correct the nodes' configuration files and restart them: docs/deploy.md, \"One address\"",
                     e);
         }
     }
@@ -76,7 +76,7 @@ public final class BalancerCommand implements Callable<Integer> {
             } catch (Failure e) {
                 if (e.code() != ExitCode.UNREACHABLE) throw e;
                 throw new Failure(
-                        e.code(), String.valueOf(e.getMessage()), "every node must answer: start " + node.node(), e);
+                        e.code(), String.valueOf(e.getMessage()), "every node must respond: start " + node.node(), e);
             }
         }
         var missing = found.values().stream()
@@ -88,6 +88,6 @@ public final class BalancerCommand implements Callable<Integer> {
         throw new Failure(
                 ExitCode.UNREACHABLE,
                 "these nodes of the cluster were not found: " + missing,
-                "start them, or name all nodes with --node-urls");
+                "start them, or list all nodes with --node-urls");
     }
 }

@@ -22,10 +22,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet message body`: the whole body of one message, as its producer gave it.
+/// `trijet message body`: the whole body of one message, as its producer sent it.
 @Command(
         name = "body",
-        description = "Prints the whole body of a message, JSON with indentation, or saves its bytes to a file.")
+        description = "Prints the whole body of a message, with JSON indented, or saves its bytes to a file.")
 final class BodyCommand implements Callable<Integer> {
     /// Of a body that is unpacked; clients compress messages of 4 MiB at most.
     private static final int MAX_BYTES = 64 << 20;
@@ -39,10 +39,10 @@ final class BodyCommand implements Callable<Integer> {
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "it is a dead letter of this group: rights on the group are enough")
+            description = "the message is a dead letter of this group; permissions on the group are sufficient")
     private Optional<String> group = Optional.empty();
 
-    @Option(names = "--save", paramLabel = "FILE", description = "write it to this file, which must not exist")
+    @Option(names = "--save", paramLabel = "FILE", description = "write the body to this file, which must not exist")
     private Optional<Path> file = Optional.empty();
 
     @Override
@@ -65,7 +65,7 @@ final class BodyCommand implements Callable<Integer> {
         try {
             return CompressedBodies.whole(stored.compression().get(), bytes, MAX_BYTES);
         } catch (IOException e) {
-            throw new Failure(ExitCode.NO, "the body cannot be unpacked: " + e.getMessage(), "", e);
+            throw new Failure(ExitCode.NO, "the body cannot be decompressed: " + e.getMessage(), "", e);
         }
     }
 
@@ -73,9 +73,9 @@ final class BodyCommand implements Callable<Integer> {
         try {
             writeNew(bytes, to);
         } catch (FileAlreadyExistsException e) {
-            throw new Failure(ExitCode.REFUSED, to + " exists", "name another file", e);
+            throw new Failure(ExitCode.REFUSED, to + " exists", "choose another file", e);
         } catch (IOException e) {
-            throw new Failure(ExitCode.USAGE, to + " cannot be written: " + e, "name another file", e);
+            throw new Failure(ExitCode.USAGE, to + " cannot be written: " + e, "choose another file", e);
         }
         return context.done(
                 Map.of("saved", to.toString(), "bytes", bytes.length), bytes.length + " bytes saved to " + to);
@@ -100,7 +100,7 @@ final class BodyCommand implements Callable<Integer> {
                     .toString());
         } catch (CharacterCodingException e) {
             throw new Failure(
-                    ExitCode.USAGE, "the body of " + id + " is no text", "write it to a file with --save FILE", e);
+                    ExitCode.USAGE, "the body of " + id + " is not text", "write it to a file with --save FILE", e);
         }
     }
 }

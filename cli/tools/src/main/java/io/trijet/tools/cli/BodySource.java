@@ -59,6 +59,6 @@ interface BodySource {
     }
 
     private static IOException tooLong() {
-        return new IOException("a body has at most " + Units.BYTES.format(MAX_BYTES));
+        return new IOException("a body can have at most " + Units.BYTES.format(MAX_BYTES));
     }
 }

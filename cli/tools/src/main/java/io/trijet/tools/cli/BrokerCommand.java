@@ -20,12 +20,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "broker",
         header = "List, add, close and open broker names",
-        description = "The broker names of the cluster: more of them spread the load over more nodes.")
+        description = "Manages the cluster's broker names. More broker names spread the load over more nodes.")
 public final class BrokerCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final long LOOK_MILLIS = 500;
 
-    @Command(description = "Shows the broker names and, of new ones, the nodes that lack them.")
+    @Command(description = "Lists the broker names and, for new ones, the nodes that have not opened them yet.")
     int list(@Mixin NodesContext context) throws Failure, InterruptedException {
         try (var api = leader(context)) {
             var names = api.get("/v1/broker-names", BrokerNames.class, PATIENCE);
@@ -37,12 +37,11 @@ public final class BrokerCommand {
     @Command(
             description = {
                 "Adds a broker name to the running cluster (mode raft).",
-                "Once all nodes have opened it, consumers learn of it, and a minute later producers. Topics get"
-                        + " queues there, except FIFO topics: their messages would change queues."
+                "Once all nodes have opened it, it is advertised to consumers, and a minute later to" + " producers. Topics get queues on it, except FIFO topics, whose messages would move to" + " other queues."
             })
     int add(
             @Mixin NodesContext context,
-            @Parameters(paramLabel = "NAME", description = "for example broker-d; it cannot be removed again")
+            @Parameters(paramLabel = "NAME", description = "for example broker-d; it cannot be removed later")
                     String name)
             throws Failure, InterruptedException {
         try (var api = leader(context)) {
@@ -69,32 +68,30 @@ public final class BrokerCommand {
         var why = missing.isEmpty() ? " has no leader yet" : " is not open on " + String.join(", ", missing) + " yet";
         return new Failure(
                 ExitCode.REFUSED,
-                name + why + ", so clients do not hear of it",
-                "trijet status says what is wrong; it goes on without this command once that is mended");
+                name + why + ", so it is not advertised to clients",
+                "trijet status shows what is wrong; once that is fixed, the addition continues without" + " this command");
     }
 
     @Command(
             description = {
-                "Sends producers to the other broker names.",
-                "Consumers read what is there, and retention deletes it. This is meant for the first broker name,"
-                        + " which every node has, in a large cluster. The keys that FIFO topics have there move to other"
-                        + " queues."
+                "Closes a broker name to producers, which then send to the others.",
+                "Consumers can still read its messages until retention deletes them. This is meant for" + " the first broker name of a large cluster, of which every node has a replica. The keys" + " that FIFO topics have on it move to other queues."
             })
     int close(
             @Mixin NodesContext context, @Mixin Confirmation confirmation, @Parameters(paramLabel = "NAME") String name)
             throws Failure {
         offer(context, confirmation, name, false);
-        return context.done(Map.of("closed", name), "producers send to the other broker names within 30 s");
+        return context.done(Map.of("closed", name), "producers will switch to the other broker names within 30 s");
     }
 
     @Command(
             description =
-                    "Lets producers send to a broker name again that was closed. Keys of FIFO topics return to it.")
+                    "Reopens a closed broker name to producers. Keys of FIFO topics move back to it.")
     int open(
             @Mixin NodesContext context, @Mixin Confirmation confirmation, @Parameters(paramLabel = "NAME") String name)
             throws Failure {
         offer(context, confirmation, name, true);
-        return context.done(Map.of("open", name), "producers learn of " + name + " again within 30 s");
+        return context.done(Map.of("open", name), "producers will use " + name + " again within 30 s");
     }
 
     private static void offer(NodesContext context, Confirmation confirmation, String name, boolean isOffered)
@@ -110,7 +107,7 @@ public final class BrokerCommand {
             return new OrderWarnings(TopicAdmin.of(admin)).ofBrokerName(name, isOffered);
         } catch (Failure e) {
             if (e.code() == ExitCode.UNREACHABLE) throw e;
-            return List.of("it is unknown whether keys of FIFO topics move to other queues: " + e.getMessage());
+            return List.of("cannot determine whether keys of FIFO topics move to other queues: " + e.getMessage());
         }
     }
 
@@ -124,15 +121,15 @@ public final class BrokerCommand {
         var added = find(names, name).orElseThrow();
         if (added.takesMessages()) return "the cluster has " + name;
         if (added.refusesProducers())
-            return "the cluster has " + name + ", closed to producers: trijet broker open " + name;
-        return "the cluster has " + name + ": consumers learn of it now, and producers in a minute";
+            return "the cluster has " + name + ", which is closed to producers: trijet broker open " + name;
+        return "the cluster has " + name + ": it is advertised to consumers now, and to producers in a minute";
     }
 
     private static HttpApi leader(NodesContext context) throws Failure, InterruptedException {
         return context.nodes()
                 .toLeader(account -> 2)
                 .orElseThrow(
-                        () -> new Failure(ExitCode.UNREACHABLE, "no node answers", "name the cluster with --cluster"));
+                        () -> new Failure(ExitCode.UNREACHABLE, "no node is responding", "specify the cluster with --cluster"));
     }
 
     private static String table(BrokerNames names) {

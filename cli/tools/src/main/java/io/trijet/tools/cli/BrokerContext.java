@@ -3,7 +3,7 @@ package io.trijet.tools.cli;
 
 import picocli.CommandLine.Mixin;
 
-/// Options of commands that ask name servers and brokers only.
+/// The options of commands that use only name servers and brokers.
 final class BrokerContext extends CommandContext {
     @Mixin
     private final Connections cluster = new Connections();

@@ -16,11 +16,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet cluster restart --rolling`: through the lab, which starts and stops the nodes.
+/// `trijet cluster restart --rolling`. Works through the lab, which starts and stops the nodes.
 @Command(
         name = "cluster",
         header = "Restart all nodes, one by one (mode raft)",
-        description = "What is done to all nodes.")
+        description = "Operations on all nodes.")
 public final class ClusterCommand {
     /// Result of the restart.
     record Outcome(List<String> restarted, long elapsedMillis) {}
@@ -28,28 +28,25 @@ public final class ClusterCommand {
     @Command(
             description = {
                 "Restarts all nodes of a raft cluster, one by one. Needs the lab.",
-                "For each node it transfers leadership, waits until clients have turned to the others (35 s at"
-                        + " most: they poll their routes every 30 s), stops it, starts it and waits until it has caught up."
-                        + " Progress goes to the standard error."
+                "For each node, it transfers leadership, waits until clients have moved to the other" + " nodes (at most 35 s: they poll their routes every 30 s), restarts the node and waits" + " until it has caught up. Progress goes to standard error."
             })
     int restart(
             @Mixin NodesContext context,
-            @Option(names = "--rolling", required = true, description = "one node at a time; the only way there is")
+            @Option(names = "--rolling", required = true, description = "restart one node at a time (the only supported method)")
                     boolean rolling)
             throws Failure, InterruptedException {
-        assert rolling : "picocli demands it";
+        assert rolling : "picocli requires it";
         var nodes = context.nodes();
         var lab = nodes.askLab()
                 .orElseThrow(() -> new Failure(
                         ExitCode.UNREACHABLE,
-                        "no lab answers at " + context.connections.lab.url() + ", and only it can start nodes",
-                        "name it with --url; real machines: trijet node drain NODE, restart its service, next"));
+                        "no lab is responding at " + context.connections.lab.url() + ", and only the lab can start nodes",
+                        "specify the lab with --url; on real machines, run trijet node drain NODE and restart" + " the service, one node at a time"));
         var mode = lab.mode().orElse("");
         if (!mode.equals("raft"))
             throw new Failure(
                     ExitCode.REFUSED,
-                    "this cluster is of mode '" + mode + "', where a restarted master does not get the lead back"
-                            + " by itself",
+                    "this cluster is in mode '" + mode + "', where a restarted master does not regain leadership automatically",
                     "restart its slaves one by one, then promote one and restart the master");
         long began = System.nanoTime();
         try (var api = context.connections.lab()) {

@@ -10,14 +10,13 @@ import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
-/// The options `--cluster`, `-c` and `--namesrv`. `Connections` decides which address counts.
+/// The options `--cluster`, `-c` and `--namesrv`. `Connections` decides which address takes precedence.
 class ClusterOptions {
     @Option(
             names = "--cluster",
             paramLabel = "ADDRESS",
             converter = AddressConverter.class,
-            description = "the cluster: a node's URL, name servers as mq1:9876,mq2:9876, or a node's configuration file"
-                    + " (default: TRIJET_URL, /etc/trijet/trijet.conf, NAMESRV_ADDR, or this machine)")
+            description = "the cluster: a node's URL, name servers such as mq1:9876,mq2:9876, or a node's" + " configuration file (default: TRIJET_URL, /etc/trijet/trijet.conf, NAMESRV_ADDR, or" + " this machine)")
     private Optional<ClusterAddress> cluster = Optional.empty();
 
     @Option(
@@ -83,6 +82,6 @@ class ClusterOptions {
 
     private static void requireOnce(boolean isTwice, String option) throws Failure {
         if (isTwice)
-            throw new Failure(ExitCode.USAGE, "both --cluster and " + option + " name the cluster", "give only one");
+            throw new Failure(ExitCode.USAGE, "both --cluster and " + option + " specify the cluster", "use only one");
     }
 }

@@ -18,9 +18,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Status of the cluster, put together from what each node says of itself.
-/// Immutable; as JSON it is the answer of `trijet status -o json`. `unasked` are members whose HTTP address is
-/// not known.
+/// The status of the cluster, assembled from each node's report on itself. Immutable; as JSON it is the output of
+/// `trijet status -o json`. `unasked` are members whose HTTP address is unknown.
 record ClusterStatus(
         String mode,
         List<Node> nodes,
@@ -133,13 +132,12 @@ record ClusterStatus(
         for (var answer : answers)
             for (var account : answer.groups())
                 for (var range : account.damage())
-                    sentences.add("damaged on " + answer.node().node() + ": " + range.file() + " from position "
-                            + range.position() + " to " + range.until() + "; " + range.remedy());
+                    sentences.add("corrupt on " + answer.node().node() + ": " + range.file() + " from position " + range.position() + " to " + range.until() + "; " + range.remedy());
         return sentences;
     }
 
-    /// What each node says of itself that an operator should know: why it is not ready, what it refuses, what keeps
-    /// it from counting.
+    /// The problems that each node reports: why it is not ready, what it rejects, and why it does not count as a
+    /// replica.
     private static List<String> troubles(List<Answer> answers) {
         var sentences = new ArrayList<String>();
         // Every node reports the same difference between nodes.
@@ -164,7 +162,7 @@ record ClusterStatus(
         return sentences;
     }
 
-    /// Everyone answers and refuses nothing, each group has a leader, and every replica of it is in sync.
+    /// Every node responds and rejects nothing, each shard has a leader, and all replicas are in sync.
     private static boolean isHealthy(List<Answer> answers, List<Group> groups) {
         return answers.stream()
                         .allMatch(answer -> answer.replication()
@@ -234,9 +232,9 @@ record ClusterStatus(
         var names = groups.stream().map(Group::group).toList();
         throw new Failure(
                 ExitCode.USAGE,
-                wanted.map(name -> "there is no broker name '" + name + "', only " + names)
-                        .orElse("which broker name? there are " + names),
-                "name one with --broker-name");
+                wanted.map(name -> "broker name '" + name + "' does not exist; the cluster has " + names)
+                        .orElse("a broker name is required; the cluster has " + names),
+                "specify one with --broker-name");
     }
 
     /// For people: who has which part in each group; then a sentence for each group and its replicas; then the
@@ -245,16 +243,15 @@ record ClusterStatus(
         var text = new StringBuilder();
         if (!groups.isEmpty()) text.append(matrix()).append('\n');
         for (var group : groups) {
-            if (group.replicas().isEmpty()) text.append(group.group() + ": no node with a replica was asked\n");
+            if (group.replicas().isEmpty()) text.append(group.group() + ": no node with a replica was queried\n");
             else text.append(sentence(group)).append('\n').append(table(group));
             text.append('\n');
         }
         text.append(nodeTable());
         var alive = unasked.stream().filter(node -> !isDown(node)).toList();
         if (!alive.isEmpty())
-            text.append("not asked: " + String.join(", ", alive)
-                    + "; name all nodes with --cluster URL,URL, or a user with TRIJET_CREDENTIALS\n");
-        // A node that is a zone of its own may fail without loss, but not without a refused send.
+            text.append("not queried: " + String.join(", ", alive) + "; list all nodes with --cluster URL,URL, or specify a user with TRIJET_CREDENTIALS\n");
+        // A node that is a zone by itself can fail without data loss, but not without rejected sends.
         boolean isOverruled = tolerance.mayFail() > 0 && !zones.stopsSends().isEmpty();
         if (!tolerance.toText().isEmpty() && !isOverruled)
             text.append(tolerance.toText()).append('\n');
@@ -335,14 +332,14 @@ record ClusterStatus(
 
     private static String howToLead(Group group) {
         return group.mode().equals("raft")
-                ? "the nodes elect a leader as soon as a majority of them can talk to each other"
-                : "trijet promote NODE makes a leader";
+                ? "the nodes elect a leader as soon as a majority of them can reach each other"
+                : "choose a leader with trijet promote NODE";
     }
 
     private static String sentence(Group group) {
         var standing = group.leader().isEmpty()
-                ? "nobody leads: sends wait, and reads go on at nodes that take clients; " + howToLead(group)
-                : group.leader() + " leads in term " + group.term();
+                ? "no leader: sends wait, and reads continue on nodes that accept clients; " + howToLead(group)
+                : group.leader() + " is the leader in term " + group.term();
         return group.group() + " (" + group.mode() + "): " + standing + ", safe up to " + group.safeEnd() + " of "
                 + group.end();
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import picocli.CommandLine.Mixin;
 
-/// Common part of the commands that talk to a cluster: where it is, and how the result is printed.
+/// The common part of the commands that talk to a cluster: its address and the output format.
 abstract class CommandContext {
     @Mixin
     final Output output = new Output();

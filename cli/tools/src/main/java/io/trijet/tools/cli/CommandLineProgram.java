@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine;
 
-/// A program with subcommands: reads its arguments, and turns failures into a sentence and an exit code.
+/// A program with subcommands. Parses its arguments, and turns failures into a message and an exit code.
 public final class CommandLineProgram {
     private CommandLineProgram() {}
 

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.zip.InflaterInputStream;
 import net.jpountz.lz4.LZ4FrameInputStream;
 
-/// Unpacks bodies that clients compressed: nodes return them as they are stored. Pure.
+/// Decompresses bodies that clients compressed, since nodes return them as stored. Pure.
 ///
-/// The result is bounded, because a few bytes can unpack to very many.
+/// The result is bounded, because a few bytes can decompress to very many.
 final class CompressedBodies {
     static final int MAX_BYTES = 64 * 1024;
 

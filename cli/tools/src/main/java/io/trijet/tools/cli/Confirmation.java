@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Option;
 
-/// The question that a command asks before it deletes or reorders messages: a mixin that adds `--yes`.
+/// The confirmation prompt of commands that delete or reorder messages: a mixin that adds `--yes`.
 ///
-/// The warnings are always printed. Only a terminal is asked, so scripts keep working.
+/// The warnings are always printed. The prompt appears only on a terminal, so scripts keep working.
 final class Confirmation {
     private static final Set<String> YES = Set.of("y", "yes");
 
-    @Option(names = "--yes", description = "do not ask before messages are deleted or reordered")
+    @Option(names = "--yes", description = "do not ask for confirmation before deleting or reordering messages")
     private boolean isGiven;
 
     /// Shows a prompt and returns the line that was typed. Empty without a terminal.
@@ -43,7 +43,7 @@ final class Confirmation {
         if (warnings.isEmpty() || isGiven || terminal.isEmpty()) return;
         var answer = terminal.get().apply("Continue? [y/N] ");
         if (!YES.contains(answer.strip().toLowerCase(Locale.ROOT)))
-            throw new Failure(ExitCode.REFUSED, "nothing was changed", "--yes skips the question");
+            throw new Failure(ExitCode.REFUSED, "nothing was changed", "--yes skips the confirmation");
     }
 
     /// Prints the warnings of a command that changes nothing.

@@ -91,8 +91,8 @@ public final class Connections extends ClusterOptions {
         if (isUrlGiven() || !isOtherGiven || isRunByLab()) return lab.open();
         throw new Failure(
                 ExitCode.USAGE,
-                "this command needs a lab, and none at " + lab.url() + " runs the cluster that was named",
-                "name its lab with --url");
+                "this command needs a lab, but no lab at " + lab.url() + " runs the specified cluster",
+                "specify its lab with --url");
     }
 
     private boolean isRunByLab() throws Failure {
@@ -164,7 +164,7 @@ public final class Connections extends ClusterOptions {
         if (isOwn) return file;
         throw new Failure(
                 ExitCode.USAGE,
-                "this command works on the data directory of this machine's node, and another address was given",
+                "this command works on the data directory of this machine's node, but another address" + " was specified",
                 "run it on a node of that cluster, or confirm this one with -c "
                         + file.get().path());
     }
@@ -197,7 +197,7 @@ public final class Connections extends ClusterOptions {
         throw new Failure(
                 ExitCode.USAGE,
                 "the name servers " + nameServers + " and " + String.join(", ", urls) + " belong to different clusters",
-                "name one cluster with --cluster");
+                "specify one cluster with --cluster");
     }
 
     /// Asks the brokers that these name servers name.
@@ -219,10 +219,10 @@ public final class Connections extends ClusterOptions {
                 addresses.add(address);
             } catch (IllegalArgumentException e) {
                 throw new Failure(
-                        ExitCode.USAGE, "name server '" + entry + "' is no host:port", "--namesrv 127.0.0.1:9876", e);
+                        ExitCode.USAGE, "name server '" + entry + "' is not a valid host:port", "--namesrv 127.0.0.1:9876", e);
             }
         }
-        if (addresses.isEmpty()) throw new Failure(ExitCode.USAGE, "no name server given", "--namesrv 127.0.0.1:9876");
+        if (addresses.isEmpty()) throw new Failure(ExitCode.USAGE, "no name server specified", "--namesrv 127.0.0.1:9876");
         return addresses;
     }
 }

@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The routes below `/v1/console` of one node that answers: what its console shows and does, for commands.
+/// A client for the routes under `/v1/console` of one responding node, so that commands can use the console's views and
+/// actions.
 record ConsoleClient(HttpApi node) implements AutoCloseable {
     private static final String PATH = "/v1/console/";
     private static final Duration PATIENCE = Duration.ofSeconds(35);
@@ -26,7 +27,7 @@ record ConsoleClient(HttpApi node) implements AutoCloseable {
             if (e.code() != ExitCode.REFUSED) throw e;
             return ofTeam(context).orElseThrow(() -> e);
         }
-        throw new Failure(ExitCode.UNREACHABLE, "no node answers", "trijet status shows why");
+        throw new Failure(ExitCode.UNREACHABLE, "no node is responding", "trijet status shows why");
     }
 
     /// For a user who may not look at the cluster, and so cannot ask for its nodes.

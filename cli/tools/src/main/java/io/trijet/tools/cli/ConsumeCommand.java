@@ -24,11 +24,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet consume`: through the official client, one line for each message.
+/// `trijet consume`: consumes through the official client, and prints one line for each message.
 @Command(
         name = "consume",
         header = "Consume messages",
-        description = "Reads messages through the official client and remembers how far, as group GROUP.")
+        description = "Consumes messages through the official client as consumer group GROUP, and commits its" + " offsets.")
 public final class ConsumeCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 500;
     private static final Duration CONNECT = Duration.ofSeconds(3);
@@ -40,31 +40,31 @@ public final class ConsumeCommand implements Callable<Integer> {
     @Mixin
     private TopicArgument topic = new TopicArgument();
 
-    @Option(names = "--wait-for-topic", description = "a topic that does not exist yet is no error")
+    @Option(names = "--wait-for-topic", description = "wait for the topic if it does not exist yet")
     private boolean waitsForTopic;
 
     @Option(names = "--group", paramLabel = "GROUP", description = "default: ${DEFAULT-VALUE}")
     private String group = "trijet-cli";
 
-    @Option(names = "--tags", paramLabel = "A||B", description = "only these (default: all)")
+    @Option(names = "--tags", paramLabel = "A||B", description = "only messages with these tags (default: all)")
     private String tags = "*";
 
     @Option(
             names = "--count",
             paramLabel = "N",
-            description = "read so many, and leave the others to the next (default: all)")
+            description = "consume this many messages, and leave the rest for the next run (default: all)")
     private long count;
 
     @Option(
             names = "--idle",
             paramLabel = "TIME",
             converter = UnitOptions.TimeOrSeconds.class,
-            description = "end when nothing came for so long, as 5s (default: never)")
+            description = "exit when no message has arrived for this long, such as 5s (default: never)")
     private Duration idle = Duration.ZERO;
 
     @Option(
             names = "--from-last",
-            description = "a new group begins at the end of the queues (default: at their beginning)")
+            description = "a new group starts at the end of the queues (default: at the beginning)")
     private boolean fromLast;
 
     /// One message, as a line of JSON. What it does not have is null.
@@ -103,7 +103,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             return count > 0 && seen < count ? ExitCode.NO : ExitCode.DONE;
         } catch (MQClientException | IllegalStateException e) {
             throw new Failure(
-                    ExitCode.UNREACHABLE, "the client does not start: " + e.getMessage(), "check --cluster", e);
+                    ExitCode.UNREACHABLE, "the client failed to start: " + e.getMessage(), "check --cluster", e);
         } finally {
             consumer.shutdown();
         }
@@ -113,7 +113,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         try {
             consumer.subscribe(name, tags);
         } catch (MQClientException e) {
-            throw new Failure(ExitCode.USAGE, "--tags '" + tags + "' is no filter", "write 'A||B', or '*' for all", e);
+            throw new Failure(ExitCode.USAGE, "--tags '" + tags + "' is not a valid filter", "use 'A||B', or '*' for all", e);
         }
     }
 
@@ -121,7 +121,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     private void warnOfLeaderless(String nameServers) throws Failure {
         var leaderless = Connections.admin(nameServers).leaderless();
         if (!leaderless.isEmpty())
-            context.output.tell("warning: nobody leads " + String.join(", ", leaderless) + ", so more may wait");
+            context.output.tell("warning: no leader for " + String.join(", ", leaderless) + ", so more messages may be waiting");
     }
 
     /// Those that take a connection now. At its start the client asks one at random, and gives up if that is down.
@@ -138,8 +138,8 @@ public final class ConsumeCommand implements Callable<Integer> {
         if (found.length() > 0) return found.toString();
         throw new Failure(
                 ExitCode.UNREACHABLE,
-                "no name server answers (" + reasons + ")",
-                "start a cluster (in a checkout: ./trijet up), or name it with --cluster");
+                "no name server is responding (" + reasons + ")",
+                "start a cluster (in a checkout: ./trijet up), or specify one with --cluster");
     }
 
     private ReadMessages readAll(DefaultLitePullConsumer consumer) {

@@ -12,8 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 
 /// A file with a user's name and secret, which only its owner may read.
 ///
-/// It is written beside its place before the cluster is asked, so that no secret is lost for want of room, and
-/// takes its place once the cluster has the secret: until then what was there stays.
+/// It is written to a temporary file in the same directory before the request is sent, so that a full disk cannot lose
+/// the secret. It is renamed once the cluster has the secret; until then any existing file is unchanged.
 record CredentialsFile(Path place, Path fresh) {
     /// Changes something in the cluster.
     @FunctionalInterface
@@ -29,7 +29,7 @@ record CredentialsFile(Path place, Path fresh) {
             throw new Failure(
                     ExitCode.USAGE,
                     file + " cannot be used: " + e.getMessage(),
-                    "it has the lines 'accessKey: name' and 'secretKey: secret'",
+                    "it must have the lines 'accessKey: name' and 'secretKey: secret'",
                     e);
         }
     }
@@ -43,7 +43,7 @@ record CredentialsFile(Path place, Path fresh) {
             return new CredentialsFile(place, fresh);
         } catch (IOException e) {
             throw new Failure(
-                    ExitCode.USAGE, fresh + " cannot be written, so nothing was changed: " + e, "name another file", e);
+                    ExitCode.USAGE, fresh + " cannot be written, so nothing was changed: " + e, "choose another file", e);
         }
     }
 
@@ -66,7 +66,7 @@ record CredentialsFile(Path place, Path fresh) {
             Files.move(fresh, place, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new Failure(
-                    ExitCode.INTERNAL, "the change is made, and the secret is in " + fresh, "rename it: " + e, e);
+                    ExitCode.INTERNAL, "the change was made, and the secret is in " + fresh, "rename it: " + e, e);
         }
     }
 
@@ -74,7 +74,7 @@ record CredentialsFile(Path place, Path fresh) {
         try {
             Files.deleteIfExists(fresh);
         } catch (IOException e) {
-            throw new Failure(ExitCode.INTERNAL, fresh + " has a secret that is void", "delete it: " + e, e);
+            throw new Failure(ExitCode.INTERNAL, fresh + " contains a secret that is not in effect", "delete it: " + e, e);
         }
     }
 }

@@ -12,10 +12,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/// `trijet topic describe`: what a topic keeps, who sends to it, and who consumes it.
+/// `trijet topic describe`: a topic's retained messages, producers and consumers.
 @Command(
         name = "describe",
-        description = "What a topic keeps, its producers with their rates, and its consumer groups.")
+        description = "Shows a topic's retained messages, its producers with their rates, and its consumer" + " groups.")
 final class DescribeTopicCommand implements Callable<Integer> {
     @Mixin
     private final NodesContext context = new NodesContext();
@@ -32,8 +32,7 @@ final class DescribeTopicCommand implements Callable<Integer> {
 
     private static String text(TopicPage page) {
         var row = page.topic();
-        var text = new StringBuilder("topic " + row.topic() + ": " + row.messages() + " messages kept, "
-                + row.writeQueues() + " queues on each broker name\n");
+        var text = new StringBuilder("topic " + row.topic() + ": " + row.messages() + " messages retained, " + row.writeQueues() + " queues on each broker name\n");
         page.attributes()
                 .forEach((name, value) ->
                         text.append(name).append(" = ").append(value).append('\n'));
@@ -50,7 +49,7 @@ final class DescribeTopicCommand implements Callable<Integer> {
                                                 String.format(Locale.ROOT, "%.1f", one.perSecond()),
                                                 one.messages())));
         if (!page.missing().isEmpty())
-            text.append("not counted, as they do not answer: ")
+            text.append("not counted because they are not responding: ")
                     .append(String.join(", ", page.missing()))
                     .append('\n');
         return text.append('\n')

@@ -11,13 +11,13 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `trijet export`: the file for `trijet apply` that says what a cluster has.
+/// `trijet export`: prints a cluster's current state as a file for `trijet apply`.
 @Command(
         name = "export",
         header = "Write topics, groups, users and quotas to a file",
         description = {
             "Prints topics, consumer groups, users, roles, policies, quotas and settings as a file for trijet apply.",
-            "Secrets are not in it."
+            "Secrets are not included."
         })
 public final class ExportCommand implements Callable<Integer> {
     @Mixin

@@ -6,8 +6,8 @@ import io.trijet.tools.cli.ClusterStatus.Replica;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Which nodes may fail now without any broker name stopping (mode raft): any `mayFail` of them, or all but
-/// `mustNotFail`, whose loss would stop `endangered`.
+/// The node failures that the cluster can currently tolerate without any broker name stopping (mode raft): any
+/// `mayFail` nodes, or any node except `mustNotFail`, whose loss would stop `endangered`.
 record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> endangered) {
     private static final FailureTolerance NONE = new FailureTolerance(0, List.of(), List.of());
 
@@ -47,10 +47,9 @@ record FailureTolerance(int mayFail, List<String> mustNotFail, List<String> enda
 
     /// For people; empty where nothing can be said.
     String toText() {
-        if (mayFail > 0) return mayFail == 1 ? "any one node may fail now" : "any " + mayFail + " nodes may fail now";
+        if (mayFail > 0) return mayFail == 1 ? "the cluster can tolerate the failure of any one node" : "the cluster can tolerate the failure of any " + mayFail + " nodes";
         return mustNotFail.isEmpty()
                 ? ""
-                : String.join(", ", mustNotFail) + " must not fail now: " + String.join(", ", endangered)
-                        + " would stop";
+                : String.join(", ", mustNotFail) + " must not fail now: " + String.join(", ", endangered) + " would become unavailable";
     }
 }

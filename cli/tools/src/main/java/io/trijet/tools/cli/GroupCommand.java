@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "group",
         header = "List and change consumer groups",
         subcommands = ResetCommand.class,
-        description = "Looks at and changes consumer groups.")
+        description = "Lists and changes consumer groups.")
 public final class GroupCommand {
     private static final String GROUP = "GROUP";
 
@@ -30,7 +30,7 @@ public final class GroupCommand {
     record Row(
             String group, boolean consumes, boolean broadcasts, boolean orderly, int maxRetries, String retryDelays) {}
 
-    @Command(description = "All groups with their settings.")
+    @Command(description = "Lists all groups with their settings.")
     int list(@Mixin BrokerContext context) throws Failure {
         var rows = context.admin().groups().stream()
                 .map(group -> new Row(
@@ -66,7 +66,7 @@ public final class GroupCommand {
                 names = "--max-retries",
                 paramLabel = "COUNT",
                 description =
-                        "how often a failed message comes again before it is a dead letter; push consumers of the remoting protocol go by their own maxReconsumeTimes")
+                        "how often a failed message is retried before it is dead-lettered; push consumers of the" + " remoting protocol use their own maxReconsumeTimes")
         private @Nullable Integer maxRetries;
 
         @Option(
@@ -74,7 +74,7 @@ public final class GroupCommand {
                 paramLabel = "TIME",
                 split = ",",
                 description =
-                        "the delay before each retry, such as 1s,10s,5m; the last one is repeated; default: as the cluster has it")
+                        "the delay before each retry, such as 1s,10s,5m; the last one is repeated; 'default'" + " uses the cluster's delays")
         private List<String> delays = new ArrayList<>();
 
         boolean isEmpty() {
@@ -96,29 +96,29 @@ public final class GroupCommand {
 
     @Command(
             description =
-                    "Creates a group with default settings. With options, a group that exists keeps its other settings.")
+                    "Creates a group with default settings. With options, an existing group is updated and" + " keeps its other settings.")
     int create(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group, @Mixin GroupOptions options)
             throws Failure {
         var fresh = options.changed(GroupConfig.named(group));
         var known = options.isEmpty() ? List.<GroupConfig>of() : context.admin().groups();
         var before = known.stream().filter(each -> each.name().equals(group)).findFirst();
         context.admin().createGroup(before.isPresent() ? options.changed(before.get()) : fresh);
-        return context.done(Map.of("created", group), "group " + group + " is there");
+        return context.done(Map.of("created", group), "group " + group + " is ready");
     }
 
     @Command(description = "Deletes a group.")
     int delete(
             @Mixin BrokerContext context,
             @Parameters(paramLabel = GROUP) String group,
-            @Option(names = "--with-offsets", description = "forget how far it was, too") boolean withOffsets)
+            @Option(names = "--with-offsets", description = "also delete its offsets") boolean withOffsets)
             throws Failure {
         context.admin().deleteGroup(group, withOffsets);
-        return context.done(Map.of("deleted", group), "group " + group + " is deleted");
+        return context.done(Map.of("deleted", group), "group " + group + " deleted");
     }
 
     @Command(
             description =
-                    "Why a group is behind: the cause, rates, clients with their subscriptions, and the owner of each queue.")
+                    "Shows why a group is lagging: the cause, rates, clients with their subscriptions, and" + " the owner of each queue.")
     int describe(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
             throws Failure, InterruptedException {
         var page = ConsoleClient.get(context, "consumer", Map.of("name", group), ConsolePages.ConsumerPage.class);
@@ -126,13 +126,13 @@ public final class GroupCommand {
         return ExitCode.DONE;
     }
 
-    @Command(description = "Stops deliveries to a group. Its consumers stay connected, and finish what they have.")
+    @Command(description = "Stops deliveries to a group. Its consumers stay connected, and finish the messages that" + " they already have.")
     int pause(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
             throws Failure, InterruptedException {
         return setPaused(context, group, true);
     }
 
-    @Command(description = "Lets a paused group go on where it was.")
+    @Command(description = "Resumes deliveries to a paused group from where it stopped.")
     int resume(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
             throws Failure, InterruptedException {
         return setPaused(context, group, false);
@@ -151,15 +151,15 @@ public final class GroupCommand {
     record QueueRow(
             String topic, String group, int queue, long brokerOffset, long consumerOffset, long lag, long last) {}
 
-    @Command(description = "How far a group is, queue by queue.")
+    @Command(description = "Shows a group's offsets and lag for each queue.")
     int status(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group) throws Failure {
         var admin = context.admin();
         var queues = admin.consumeStats(group);
         if (queues.isEmpty()
                 && admin.groups().stream().noneMatch(known -> known.name().equals(group)))
-            throw new Failure(ExitCode.NO, "there is no consumer group " + group, "trijet group list");
+            throw new Failure(ExitCode.NO, "unknown consumer group " + group, "trijet group list");
         if (admin.broadcasts(group)) {
-            context.output.tell("group " + group + " broadcasts: only its clients know how far they are");
+            context.output.tell("group " + group + " is in broadcast mode: only its clients know their offsets");
             queues.clear();
         }
         var rows = queues.entrySet().stream()

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// One consumer group for people: how far it is behind and why, its clients, and its queues. Pure.
+/// A human-readable report on one consumer group: its lag and the cause, its clients, and its queues. Pure.
 record GroupReport(ConsumerPage page, long nowMillis) {
     String text() {
         var text = new StringBuilder(state()).append('\n');
@@ -47,8 +47,8 @@ record GroupReport(ConsumerPage page, long nowMillis) {
         var parts = new ArrayList<String>();
         parts.add(
                 group.broadcasts()
-                        ? "broadcasts, so only its clients know their lag"
-                        : group.lag().map(lag -> "lag " + lag).orElse("lag not known: a broker name does not answer"));
+                        ? "broadcast mode, so only its clients know their lag"
+                        : group.lag().map(lag -> "lag " + lag).orElse("lag unknown: a broker name is not responding"));
         group.waitingSinceMillis().ifPresent(since -> parts.add("the oldest message has waited " + age(since)));
         parts.add(group.clients() + (group.clients() == 1 ? " client" : " clients"));
         if (group.deadLetters() > 0)

@@ -20,9 +20,9 @@ import picocli.CommandLine.Option;
 /// `trijet history`: the cluster's rates, latency and lag over time, and its events.
 @Command(
         name = "history",
-        header = "Show what happened: rates, latency, lag and events",
+        header = "Show past rates, latency, lag and events",
         description =
-                "Rates, commit latency and lag of the last day at most, and events: leaders, nodes, and who changed what.")
+                "Shows rates, commit latency and lag for up to the last day, and events: leader changes," + " nodes, and who changed what.")
 public final class HistoryCommand implements Callable<Integer> {
     private static final int MAX_ROWS = 12;
 
@@ -32,14 +32,14 @@ public final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--last",
             paramLabel = "TIME",
-            description = "how far back, such as 15m or 2d (default: ${DEFAULT-VALUE})")
+            description = "how far back to look, such as 15m or 2d (default: ${DEFAULT-VALUE})")
     private String last = "1h";
 
     @Override
     public Integer call() throws Failure, InterruptedException {
         long minutes = Math.max(
                 1,
-                Failure.checked(() -> Units.duration(last), "write --last as 15m or 2d")
+                Failure.checked(() -> Units.duration(last), "--last takes a duration such as 15m or 2d")
                         .toMinutes());
         var page = ConsoleClient.get(context, "history", Map.of("minutes", Long.toString(minutes)), HistoryPage.class);
         context.output.print(page, () -> samples(page) + "\n" + events(page));
@@ -47,7 +47,7 @@ public final class HistoryCommand implements Callable<Integer> {
     }
 
     private static String samples(HistoryPage page) {
-        if (page.samples().isEmpty()) return page.node() + " has no samples of this time\n";
+        if (page.samples().isEmpty()) return page.node() + " has no samples for this period\n";
         var rows = page.samples().stream()
                 .gather(Gatherers.windowFixed(Math.ceilDiv(page.samples().size(), MAX_ROWS)))
                 .map(HistoryPage::combined)

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/// One HTTP API (the lab's or a node's). Refusals become failures with the server's own words.
+/// The client of one HTTP API, the lab's or a node's. An error response becomes a `Failure` with the server's message.
 public final class HttpApi implements AutoCloseable {
     private static final Duration CONNECT = Duration.ofSeconds(1);
 
@@ -90,7 +90,7 @@ public final class HttpApi implements AutoCloseable {
         var hint = "for example --url http://127.0.0.1:8070";
         var uri = Failure.checked(() -> URI.create(base + path), hint);
         boolean isHttp = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-        if (!isHttp || uri.getHost() == null) throw new Failure(ExitCode.USAGE, "'" + base + "' is no URL", hint);
+        if (!isHttp || uri.getHost() == null) throw new Failure(ExitCode.USAGE, "'" + base + "' is not a valid URL", hint);
         return uri;
     }
 
@@ -105,7 +105,7 @@ public final class HttpApi implements AutoCloseable {
             throw new Failure(
                     ExitCode.UNREACHABLE,
                     String.valueOf(e.getMessage()),
-                    "start a cluster (in a checkout: ./trijet up), or name it with --cluster",
+                    "start a cluster (in a checkout: ./trijet up), or specify one with --cluster",
                     e);
         }
     }
@@ -115,7 +115,7 @@ public final class HttpApi implements AutoCloseable {
         try {
             return answer.json();
         } catch (IOException e) {
-            throw new Failure(ExitCode.INTERNAL, answer.url() + " did not answer with JSON", "is it a Trijet?", e);
+            throw new Failure(ExitCode.INTERNAL, answer.url() + " did not respond with JSON", "is it a Trijet server?", e);
         }
     }
 

@@ -5,7 +5,7 @@ import io.trijet.api.answer.AnswerJson;
 import java.io.StringWriter;
 import tools.jackson.core.JacksonException;
 
-/// Indents JSON for people. Numbers stay as they are written, and so does a key that comes twice. Pure.
+/// Pretty-prints JSON. Numbers and duplicate keys are preserved as written. Pure.
 final class JsonLayout {
     private JsonLayout() {}
 

@@ -10,9 +10,10 @@ import io.trijet.tools.wire.UserAdmin;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds out whether a name is wrong, for commands that would otherwise wait forever or show an empty list.
+/// Checks that a name exists, for commands that would otherwise wait forever or show an empty list.
 ///
-/// A name is wrong only if the cluster says so: where it does not answer or rejects this user, the command goes on.
+/// A name counts as unknown only if the cluster says so. If the cluster does not respond or rejects this user, the
+/// command continues.
 final class KnownNames {
     private KnownNames() {}
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/// Address of the lab, and the token that it may want from its callers.
+/// The address of the lab, and the token that it may require from its callers.
 public final class LabAddress {
     private static final String DEFAULT = "http://127.0.0.1:8070";
 
@@ -26,7 +26,7 @@ public final class LabAddress {
             names = "--token-file",
             paramLabel = "FILE",
             defaultValue = "${env:TRIJET_TOKEN_FILE}",
-            description = "the file with the token that it wants, if it does (default: what TRIJET_TOKEN_FILE names)")
+            description = "the file with the token, if one is required (default: TRIJET_TOKEN_FILE)")
     private Optional<Path> tokenFile = Optional.empty();
 
     private final Optional<String> variable;
@@ -69,7 +69,7 @@ public final class LabAddress {
         return AddressLookup.isSameServer(url(), DEFAULT);
     }
 
-    /// The lab, which hears the token with every call.
+    /// Opens a client for the lab, which sends the token with every call.
     public HttpApi open() throws Failure {
         return new HttpApi(url(), token());
     }
@@ -81,7 +81,7 @@ public final class LabAddress {
             return Optional.of(Files.readString(file).strip());
         } catch (IOException e) {
             throw new Failure(
-                    ExitCode.USAGE, "the token cannot be read from " + file, "name the lab's own --token-file", e);
+                    ExitCode.USAGE, "the token cannot be read from " + file, "specify the file that is the lab's --token-file", e);
         }
     }
 }

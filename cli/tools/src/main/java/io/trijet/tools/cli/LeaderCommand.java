@@ -13,14 +13,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet leader transfer`: who leads, in mode raft, by choice.
+/// `trijet leader transfer`: transfers leadership to a chosen node, in mode raft.
 @Command(
         name = "leader",
-        header = "Transfer the lead of a broker name to another node (mode raft)",
-        description = "Moves the lead of a broker name (mode raft; elsewhere: trijet promote).")
+        header = "Transfer leadership of a broker name to another node (mode raft)",
+        description = "Transfers leadership of a broker name (mode raft; in other modes use trijet promote).")
 public final class LeaderCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final String BROKER_NAME = "whose lead (default: the only one)";
+    private static final String BROKER_NAME = "the broker name (default: the only one)";
 
     /// Result of the transfer.
     record Outcome(String group, String from, String leader, long term, long elapsedMillis) {
@@ -28,13 +28,13 @@ public final class LeaderCommand {
             return leader + " is the leader of " + group + " in term " + term
                     + (from.equals(leader)
                             ? ", as before"
-                            : ", handed over by " + from + " in " + elapsedMillis + " ms");
+                            : ", transferred from " + from + " in " + elapsedMillis + " ms");
         }
     }
 
     @Command(
             description =
-                    "Hands the lead of a broker name to NODE, once that has everything. Exit code 77: refused, and says why.")
+                    "Transfers leadership of a broker name to NODE, once NODE has caught up. Exit code 77:" + " rejected; the reason is printed.")
     int transfer(
             @Mixin NodesContext context,
             @Option(
@@ -55,8 +55,8 @@ public final class LeaderCommand {
         if (wanted.leader().isEmpty())
             throw new Failure(
                     ExitCode.TRY_AGAIN,
-                    "nobody leads " + wanted.group() + ": there is nobody to hand over",
-                    "trijet status shows who answers");
+                    "" + wanted.group() + " has no leader, so there is no leadership to transfer",
+                    "trijet status shows which nodes respond");
         long began = System.nanoTime();
         var passing = nodes.toLeader(NodeAccount::featureLevel);
         try (var node = passing.isPresent() ? passing.get() : nodes.api(wanted.leader())) {

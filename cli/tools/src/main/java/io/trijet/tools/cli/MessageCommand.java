@@ -23,12 +23,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet message find|trace|body|dead|again`: what the nodes' console shows, from a terminal.
+/// `trijet message find|trace|body|dead|again`: the console's message views and actions, on the command line.
 @Command(
         name = "message",
-        header = "Find and trace messages; send dead letters again",
+        header = "Find and trace messages; redrive dead letters",
         subcommands = {TraceCommand.class, BodyCommand.class},
-        description = "Finds and follows messages, and sends dead letters again.")
+        description = "Finds and traces messages, and redrives dead letters.")
 public final class MessageCommand {
     private static final int SHOWN_CHARS = 100;
 
@@ -36,13 +36,13 @@ public final class MessageCommand {
 
     /// Options that say which messages to find.
     static final class Mark {
-        @Option(names = "--id", description = "its id: the unique key (msgId) or its place (offsetMsgId)")
+        @Option(names = "--id", description = "the message id: its unique key (msgId) or its position (offsetMsgId)")
         private Optional<String> id = Optional.empty();
 
         @Option(names = "--key", description = "one of its keys")
         private Optional<String> key = Optional.empty();
 
-        @Option(names = "--since", paramLabel = "TIME", description = "stored then or later: 2026-01-31T12:00:00Z")
+        @Option(names = "--since", paramLabel = "TIME", description = "stored at or after this time, such as 2026-01-31T12:00:00Z")
         private Optional<String> since = Optional.empty();
 
         private Map<String, String> query(String topic) throws Failure {
@@ -56,14 +56,14 @@ public final class MessageCommand {
                 return Long.toString(Instant.parse(time).toEpochMilli());
             } catch (DateTimeParseException e) {
                 throw new Failure(
-                        ExitCode.USAGE, "--since " + time + " is no time", "for example 2026-01-31T12:00:00Z", e);
+                        ExitCode.USAGE, "--since " + time + " is not a valid time", "for example 2026-01-31T12:00:00Z", e);
             }
         }
     }
 
     @Command(
             description =
-                    "The newest messages of a topic, or those with an id or a key, or from a time on; 20 at most.")
+                    "Lists up to 20 messages of a topic: the newest, those with an id or a key, or those" + " stored since a time.")
     int find(@Mixin NodesContext context, @Parameters(paramLabel = "TOPIC") String topic, @ArgGroup @Nullable Mark mark)
             throws Failure, InterruptedException {
         var page = get(context, "messages", (mark == null ? new Mark() : mark).query(topic));
@@ -71,7 +71,7 @@ public final class MessageCommand {
         return print(context, page);
     }
 
-    @Command(description = "The newest dead letters of a consumer group: what it failed with too often.")
+    @Command(description = "Lists the newest dead letters of a consumer group: the messages that exhausted their" + " retries.")
     int dead(@Mixin NodesContext context, @Parameters(paramLabel = "GROUP") String group)
             throws Failure, InterruptedException {
         var page = get(context, "dead-letters", Map.of(CONSUMER, group));
@@ -81,13 +81,13 @@ public final class MessageCommand {
 
     @Command(
             description = {
-                "Sends dead letters again: only their consumer group gets them, with all its tries anew.",
-                "Without --id, all that were never sent again."
+                "Redrives dead letters: only their consumer group receives them again, with the retry" + " count reset.",
+                "Without --id, redrives all that have never been redriven."
             })
     int again(
             @Mixin NodesContext context,
             @Parameters(paramLabel = "GROUP") String group,
-            @Option(names = "--id", description = "only this one, also if it was sent again before")
+            @Option(names = "--id", description = "only this dead letter, even if it was redriven before")
                     Optional<String> id)
             throws Failure, InterruptedException {
         var wanted = wanted(context, group, id);
@@ -99,7 +99,7 @@ public final class MessageCommand {
                 console.post("send-again", body);
             }
         }
-        context.done(Map.of("sentAgain", wanted.size()), wanted.size() + " dead letters of " + group + " sent again");
+        context.done(Map.of("sentAgain", wanted.size()), wanted.size() + " dead letters of " + group + " redriven");
         return wanted.isEmpty() ? ExitCode.NO : ExitCode.DONE;
     }
 
@@ -144,7 +144,7 @@ public final class MessageCommand {
                 messages,
                 () -> CommandContext.table(
                                 messages,
-                                List.of("STORED", "TOPIC", "KEYS", "SENT AGAIN", "ID", "BODY"),
+                                List.of("STORED", "TOPIC", "KEYS", "REDRIVEN", "ID", "BODY"),
                                 MessageCommand::row)
                         .toString());
         return messages.isEmpty() ? ExitCode.NO : ExitCode.DONE;

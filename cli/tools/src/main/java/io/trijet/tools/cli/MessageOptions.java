@@ -13,12 +13,12 @@ import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageConst;
 import picocli.CommandLine.Option;
 
-/// The options of `send` that say what each message has besides its body.
+/// The options of `send` that set each message's properties.
 final class MessageOptions {
-    @Option(names = "--tags", paramLabel = "TAG", description = "for consumers to filter by")
+    @Option(names = "--tags", paramLabel = "TAG", description = "the tag, by which consumers can filter")
     private String tags = "";
 
-    @Option(names = "--keys", paramLabel = "KEYS", description = "for finding messages, separated by spaces")
+    @Option(names = "--keys", paramLabel = "KEYS", description = "keys by which the messages can be looked up, separated by spaces")
     private String keys = "";
 
     @Option(
@@ -37,7 +37,7 @@ final class MessageOptions {
             names = "--delay",
             paramLabel = "TIME",
             converter = UnitOptions.Time.class,
-            description = "deliver them after this time, as 30s or 2h")
+            description = "deliver the messages after this delay, such as 30s or 2h")
     private Optional<Duration> delay = Optional.empty();
 
     Optional<String> messageGroup() {
@@ -54,9 +54,9 @@ final class MessageOptions {
     void check() throws Failure {
         if (messageGroup.isPresent() && delay.isPresent())
             throw new Failure(
-                    ExitCode.USAGE, "a delayed message has no place in an order", "give --message-group or --delay");
+                    ExitCode.USAGE, "a message cannot be both delayed and ordered", "give --message-group or --delay");
         if (messageGroup.isPresent() && !isText(messageGroup.get()))
-            throw new Failure(ExitCode.USAGE, "--message-group is empty, or has a separator character", "");
+            throw new Failure(ExitCode.USAGE, "--message-group is empty, or contains a separator character", "");
         for (var property : properties.entrySet()) {
             var name = property.getKey();
             if (MessageConst.STRING_HASH_SET.contains(name) || name.equals(PropertyNames.SHARDING_KEY))
@@ -67,7 +67,7 @@ final class MessageOptions {
             if (!isText(name) || !isText(property.getValue()))
                 throw new Failure(
                         ExitCode.USAGE,
-                        "property '" + name + "' has an empty name or value, or a separator character",
+                        "property '" + name + "' has an empty name or value, or contains a separator character",
                         "write --property region=eu");
         }
     }

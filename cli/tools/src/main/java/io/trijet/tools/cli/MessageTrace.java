@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// The way of one stored message: which nodes have it, and which consumer groups got it. `safe` tells whether it
+/// The trace of one stored message: which nodes have it, and which consumer groups received it. `safe` is whether it
 /// can be acknowledged and read.
 record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<MessageDelivery> consumers) {
     /// The message on one node.
@@ -33,7 +33,7 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
                             .orElseGet(() -> heard(told, position)));
         }
 
-        /// Not every node has a copy of each broker name: the leader knows which.
+        /// Not every node has a replica of each broker name; the leader knows which do.
         private static boolean isKeptElsewhere(
                 GroupAccount own, long position, Optional<GroupAccount> leader, Optional<ReplicaAccount> told) {
             return position >= own.end() && leader.isPresent() && told.isEmpty();

@@ -27,14 +27,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet mirror`: copies topics of one running cluster to another until it is stopped.
+/// `trijet mirror`: copies topics from one running cluster to another until it is stopped.
 @Command(
         name = "mirror",
         header = "Copy topics to another cluster, until stopped",
         description = {
-            "Copies messages, and how far consumer groups are, from a running cluster to another, until it is stopped.",
-            "Both may be of Trijet or RocketMQ. Two mirrors may run in opposite directions: no copy is copied back.",
-            "It goes on where it was when it is started again. docs/mirror.md has the details."
+            "Copies messages and consumer group offsets from a running cluster to another, until it" + " is stopped.",
+            "Either cluster may be Trijet or RocketMQ. Two mirrors may run in opposite directions: a" + " mirrored message is never copied back.",
+            "After a restart the mirror resumes where it stopped. docs/mirror.md has the details."
         })
 public final class MirrorCommand implements Callable<Integer> {
     @Mixin
@@ -53,47 +53,47 @@ public final class MirrorCommand implements Callable<Integer> {
     @Option(
             names = "--topics",
             paramLabel = "NAMES",
-            description = "names with *, separated by commas (default: all but those of the system)")
+            description = "topic names, with * as a wildcard, separated by commas (default: all except system" + " topics)")
     private String topics = "*";
 
     @Option(
             names = "--groups",
             paramLabel = "NAMES",
-            description = "consumer groups whose progress is copied (default: all)")
+            description = "consumer groups whose offsets are copied (default: all)")
     private String groups = "*";
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "tells mirrors apart that copy into one topic (default: ${DEFAULT-VALUE})")
+            description = "distinguishes mirrors that copy into the same topic (default: ${DEFAULT-VALUE})")
     private String name = "mirror";
 
     @Option(
             names = "--bytes-per-second",
             paramLabel = "SIZE",
             converter = UnitOptions.ByteRate.class,
-            description = "the highest rate, as 10MB (default: as fast as it goes)")
+            description = "the maximum rate, such as 10MB (default: unlimited)")
     private long bytesPerSecond;
 
     @Option(
             names = "--interval",
             paramLabel = "TIME",
-            description = "how often it reports, and copies the groups' progress (default: ${DEFAULT-VALUE})")
+            description = "how often to report progress and copy the groups' offsets (default: ${DEFAULT-VALUE})")
     private String interval = "10s";
 
-    @Option(names = "--once", description = "end as soon as nothing waits to be copied")
+    @Option(names = "--once", description = "exit as soon as nothing is left to copy")
     private boolean once;
 
     @Option(
             names = "--metrics",
             paramLabel = "FILE.prom",
-            description = "write figures there for the textfile collector of Prometheus' node_exporter")
+            description = "write metrics to this file, for the textfile collector of Prometheus' node_exporter")
     private Optional<Path> metrics = Optional.empty();
 
     @Option(
             names = "--from-user-file",
             paramLabel = "FILE",
-            description = "accessKey and secretKey for the source (default: as TRIJET_CREDENTIALS says)")
+            description = "file with the accessKey and secretKey for the source (default: TRIJET_CREDENTIALS)")
     private Optional<Path> fromUser = Optional.empty();
 
     @Option(names = "--to-user-file", paramLabel = "FILE", description = "the same for the destination")
@@ -138,9 +138,9 @@ public final class MirrorCommand implements Callable<Integer> {
                     bytes / (double) (1 << 20),
                     unknownQueues == 0
                             ? String.format(Locale.ROOT, "%,d wait", waiting)
-                            : "not known how many wait in " + unknownQueues + " queues",
+                            : "backlog unknown in " + unknownQueues + " queues",
                     behindSeconds);
-            if (gone > 0) text += String.format(Locale.ROOT, ", %,d deleted at the source before their turn", gone);
+            if (gone > 0) text += String.format(Locale.ROOT, ", %,d deleted at the source before they were copied", gone);
             return troubles.isEmpty() ? text : text + "\n  " + String.join("\n  ", troubles);
         }
     }
@@ -181,10 +181,10 @@ public final class MirrorCommand implements Callable<Integer> {
         }
         if (isOne)
             throw new Failure(
-                    ExitCode.USAGE, "--from and --to name the same cluster", "name the name servers of the other site");
+                    ExitCode.USAGE, "--from and --to are the same cluster", "specify the name servers of the other site");
     }
 
-    /// Exit code 0 tells an operator to switch over, so a misspelt topic must not end with it.
+    /// Exit code 0 is an operator's signal to switch over, so a misspelt topic must not produce it.
     private void requireNamed(Set<String> copied) throws Failure {
         var missing = Stream.of(topics.split(",", -1))
                 .map(String::strip)
@@ -193,8 +193,8 @@ public final class MirrorCommand implements Callable<Integer> {
         if (!missing.isEmpty())
             throw new Failure(
                     ExitCode.NO,
-                    "the source has no topic to copy by the name " + String.join(", ", missing),
-                    "any others of --topics are copied; trijet topic list shows the names");
+                    "the source has no topic to copy that matches " + String.join(", ", missing),
+                    "the other topics of --topics are copied; trijet topic list shows the names");
     }
 
     private static Failure failure(SiteException cause) {
@@ -210,10 +210,10 @@ public final class MirrorCommand implements Callable<Integer> {
                 new Failure(
                         ExitCode.REFUSED,
                         cause.why(),
-                        "name users who may, with --from-user-file and --to-user-file",
+                        "specify authorized users with --from-user-file and --to-user-file",
                         cause);
             case NOT_FOUND, REFUSED ->
-                new Failure(ExitCode.REFUSED, cause.why(), "mend that, or leave it out of --topics or --groups", cause);
+                new Failure(ExitCode.REFUSED, cause.why(), "fix that, or remove it from --topics or --groups", cause);
         };
     }
 

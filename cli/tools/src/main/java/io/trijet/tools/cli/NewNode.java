@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A node as an operator names it, `NAME` or `NAME@HOST:PORT`: one that is new has to have the address at which
-/// the other members reach it.
+/// A node as an operator specifies it, `NAME` or `NAME@HOST:PORT`. A new node needs the address at which the other
+/// members reach it.
 record NewNode(String name, Optional<String> address) {
     private static final int USUAL_PORT = 10_912;
 
@@ -17,7 +17,7 @@ record NewNode(String name, Optional<String> address) {
         if (at < 0) return new NewNode(text, Optional.empty());
         var address = text.substring(at + 1);
         if (at == 0 || address.isEmpty())
-            throw new Failure(ExitCode.USAGE, "'" + text + "' names no node", "write for example mq4@10.0.0.4:10912");
+            throw new Failure(ExitCode.USAGE, "'" + text + "' is not a valid node", "use for example mq4@10.0.0.4:10912");
         boolean hasPort = address.lastIndexOf(':') > address.lastIndexOf(']');
         return new NewNode(text.substring(0, at), Optional.of(hasPort ? address : address + ":" + USUAL_PORT));
     }

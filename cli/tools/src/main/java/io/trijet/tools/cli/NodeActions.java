@@ -13,23 +13,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet node add`, `remove` and `replace` change which nodes vote, `drain` makes one ready to be stopped, and
-/// `confirm-clock` says that its clock is right.
+/// The node commands. `trijet node add`, `remove` and `replace` change the voters, `drain` prepares a node to be
+/// stopped, and `confirm-clock` confirms that its clock is correct.
 @Command(
         name = "node",
         header = "Add, remove, replace and drain nodes",
-        description = "What can be asked of single nodes.")
+        description = "Operations on individual nodes.")
 public final class NodeActions {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration MAX_LINGER = Duration.ofMinutes(2);
-    private static final String LINGER = "how long it waits at most until clients, which poll their routes every 30 s,"
-            + " have turned to others (up to 120s; default: 35s)";
+    private static final String LINGER = "the maximum time to wait for clients, which poll their routes every 30 s, to move to" + " other nodes (up to 120s; default: 35s)";
 
     private static final String NEW = "for example mq4@10.0.0.4:10912 mq5@10.0.0.5:10912";
-    private static final String COPIES = "how many nodes keep each broker name: 3, 5, 7 or all; of 3 one may fail, of 5"
-            + " two (default: 3 for a cluster of up to three nodes, else as it is)";
+    private static final String COPIES = "the replication factor of each broker name: 3, 5, 7 or all; 3 tolerates one failure, 5" + " two (default: 3 for a cluster of up to three nodes, otherwise unchanged)";
     private static final String ANY = "for example mq4 mq5; they may be dead";
-    private static final String OWN = "for example n1 (default: the node of this machine, if it has one only)";
+    private static final String OWN = "for example n1 (default: this machine's node, if there is only one)";
 
     /// Result of draining: the broker names that the node led before, and the node that leads
     /// each now (empty: nobody yet).
@@ -42,8 +40,7 @@ public final class NodeActions {
     @Command(
             description = {
                 "Prepares a node to be stopped.",
-                "It transfers its leadership and waits until clients have turned to the other nodes (mode raft),"
-                        + " finishes its requests, and takes no new ones until it is started again."
+                "The node transfers its leadership and waits until clients have moved to the other nodes" + " (mode raft), finishes its requests, and accepts no new ones until it is restarted."
             })
     int drain(
             @Mixin NodesContext context,
@@ -65,27 +62,24 @@ public final class NodeActions {
                 .toList();
         try (var api = nodes.api(node)) {
             context.output.tell(
-                    "draining " + node + ": it transfers its leads to nodes that can take them, and clients have "
-                            + linger.toSeconds() + " s to turn to the others ...");
+                    "draining " + node + ": it transfers leadership to nodes that can take it, and clients have " + linger.toSeconds() + " s to move to other nodes ...");
             api.post("/v1/drain", Map.of("lingerMillis", linger.toMillis()), PATIENCE.plus(linger));
         }
         var moved = nodes.status().groups().stream()
                 .filter(group -> led.contains(group.group()))
                 .map(group -> new Moved(group.group(), group.leader().equals(node) ? "" : group.leader()))
                 .toList();
-        var text = new StringBuilder(node + " is drained: stop it now; started again it serves again");
+        var text = new StringBuilder(node + " is drained: stop it now; it serves clients again after a restart");
         for (var one : moved)
             text.append("\ngroup " + one.group())
-                    .append(one.leader().isEmpty() ? ": nobody leads yet" : ": " + one.leader() + " leads");
+                    .append(one.leader().isEmpty() ? ": no leader yet" : ": " + one.leader() + " leads");
         return context.done(new Outcome(node, true, moved), text.toString());
     }
 
     @Command(
             description = {
                 "Adds nodes to the running cluster (mode raft).",
-                "Name each with the address at which the others reach it. Start them first, so that a disk that"
-                        + " is too small is rejected. They take their share of the messages, and the cluster gets broker"
-                        + " names for them to lead."
+                "Specify each node with the address at which the others reach it. Start the nodes first," + " so that a disk that is too small is rejected. They take over their share of the" + " replicas, and broker names are added for them to lead."
             })
     int add(
             @Mixin VoterWish wish,
@@ -99,7 +93,7 @@ public final class NodeActions {
     @Command(
             description = {
                 "Removes nodes from the cluster (mode raft).",
-                "They no longer vote or lead, and no message waits for them. Then they can be stopped for good."
+                "They no longer vote or lead, and no acknowledgement waits for them. They can then be" + " shut down permanently."
             })
     int remove(
             @Mixin VoterWish wish,
@@ -108,15 +102,15 @@ public final class NodeActions {
         return wish.change(List.of(), named, OptionalInt.empty());
     }
 
-    @Command(description = "Takes one node into the cluster instead of another, in one step (mode raft).")
+    @Command(description = "Replaces one node of the cluster with another, in one step (mode raft).")
     int replace(
             @Mixin VoterWish wish,
-            @Parameters(paramLabel = "NODE", description = "the one to go, for example mq2; it may be dead") String old,
+            @Parameters(paramLabel = "NODE", description = "the node to remove, for example mq2; it may be dead") String old,
             @Option(
                             names = "--with",
                             required = true,
                             paramLabel = "NODE@HOST:PORT",
-                            description = "the one to come, for example mq4@10.0.0.4:10912")
+                            description = "the node to add, for example mq4@10.0.0.4:10912")
                     String successor)
             throws Failure, InterruptedException {
         return wish.change(List.of(successor), List.of(old), OptionalInt.empty());
@@ -125,8 +119,7 @@ public final class NodeActions {
     @Command(
             description = {
                 "Sets the replication factor: 3, 5, 7 or all (mode raft).",
-                "With fewer replicas than nodes, more nodes give more room. The first broker name, which also has"
-                        + " the topics and users, stays on all nodes."
+                "If the replication factor is below the number of nodes, adding nodes adds storage" + " capacity. The first broker name, which also stores the topics and users, stays on all" + " nodes."
             })
     int copies(@Mixin VoterWish wish, @Parameters(paramLabel = "COPIES", description = "3, 5, 7 or all") String copies)
             throws Failure, InterruptedException {
@@ -136,15 +129,14 @@ public final class NodeActions {
     private static int copyCount(String copies) throws Failure {
         if (copies.equals("all")) return 0;
         if (!copies.matches("[357]"))
-            throw new Failure(ExitCode.USAGE, "COPIES is '" + copies + "'", "give 3, 5, 7 or all");
+            throw new Failure(ExitCode.USAGE, "COPIES is '" + copies + "'", "use 3, 5, 7 or all");
         return Integer.parseInt(copies);
     }
 
     @Command(
             description = {
-                "Says which nodes fail together.",
-                "The replicas of a broker name that is not on all nodes ('node copies') are kept in different"
-                        + " racks, as far as there are any."
+                "Assigns nodes to racks: sets of nodes that can fail together.",
+                "The replicas of a broker name that is not on all nodes ('node copies') are placed in" + " different racks where possible."
             })
     int rack(
             @Mixin VoterWish wish,
@@ -157,10 +149,8 @@ public final class NodeActions {
     @Command(
             name = "confirm-clock",
             description = {
-                "Confirms that the wall clock of a node is right.",
-                "A node that has no other to compare its clock with cannot know whether time has passed or the"
-                        + " clock was set ahead, and until then deletes messages so much later. Rejected if the clock"
-                        + " differs from those of most other nodes."
+                "Confirms that the wall clock of a node is correct.",
+                "A node that cannot compare its clock with another's does not know whether time has" + " passed or the clock was set forward. Until the clock is confirmed, it delays the" + " deletion of messages by that amount. Rejected if the clock differs from those of most" + " other nodes."
             })
     int confirmClock(
             @Mixin NodesContext context, @Parameters(paramLabel = "NODE", description = "for example n1") String node)
@@ -168,7 +158,7 @@ public final class NodeActions {
         try (var api = context.nodes().api(node)) {
             api.post("/v1/clock/confirm", Map.of(), PATIENCE);
         }
-        return context.done(new Confirmed(node, true), "the clock of " + node + " counts as right");
+        return context.done(new Confirmed(node, true), "the clock of " + node + " is confirmed");
     }
 
     static void requireLinger(Duration linger) throws Failure {
@@ -176,6 +166,6 @@ public final class NodeActions {
             throw new Failure(
                     ExitCode.USAGE,
                     "--linger is " + linger.toSeconds() + "s",
-                    "give a time from 0s to " + MAX_LINGER.toSeconds() + "s");
+                    "specify a time from 0s to " + MAX_LINGER.toSeconds() + "s");
     }
 }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 
-/// The configuration file of this machine's node, for those who ask it where the cluster is.
+/// The configuration file of this machine's node, as a source of the cluster's address.
 record NodeFile(Path path, Map<String, String> values) {
     static final Path USUAL = Path.of(ClusterAddresses.USUAL_FILE);
 
@@ -38,8 +38,8 @@ record NodeFile(Path path, Map<String, String> values) {
     private static Failure refusal(Path path, String why, Exception e) {
         return new Failure(
                 ExitCode.CONFIGURATION,
-                "the configuration " + path + " does not tell where the cluster is: " + why,
-                "name another file, or the cluster's address, with --cluster",
+                "cannot get the cluster's address from the configuration " + path + ": " + why,
+                "specify another file, or the cluster's address, with --cluster",
                 e);
     }
 
@@ -63,7 +63,7 @@ record NodeFile(Path path, Map<String, String> values) {
                     System.getProperty("user.home"),
                     place -> !place.isEmpty() && Files.exists(Path.of(place))));
         } catch (InvalidPathException e) {
-            throw refusal(path, "data is no path: " + written, e);
+            throw refusal(path, "data is not a valid path: " + written, e);
         } catch (IllegalArgumentException e) {
             throw refusal(path, "data: " + e.getMessage(), e);
         }

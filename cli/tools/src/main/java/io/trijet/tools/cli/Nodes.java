@@ -18,7 +18,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/// The nodes of a cluster, found through the lab or, where there is none, by asking their HTTP ports.
+/// The nodes of a cluster, discovered through the lab or, if there is none, by querying their HTTP ports.
 record Nodes(Connections connections) {
     private static final Duration QUICK = Duration.ofMillis(1_500);
     private static final String SILENT = "is not responding";
@@ -104,16 +104,16 @@ record Nodes(Connections connections) {
             return new Failure(
                     ExitCode.UNREACHABLE,
                     "nobody answers: " + asked,
-                    "start a cluster (in a checkout: ./trijet up), or name another with --cluster");
+                    "start a cluster (in a checkout: ./trijet up), or specify another with --cluster");
         if (file.isPresent())
             return new Failure(
                     ExitCode.UNREACHABLE,
-                    "nobody answers: " + asked + ", as " + file.get().path() + " says",
-                    "is the cluster running? Name another with --cluster");
+                    "nobody answers: " + asked + ", as configured in " + file.get().path(),
+                    "is the cluster running? Specify another with --cluster");
         return new Failure(
                 ExitCode.UNREACHABLE,
-                "neither a lab at " + connections.lab.url() + " nor " + asked + " answers",
-                "start a cluster (in a checkout: ./trijet up), or name it with --cluster");
+                "neither a lab at " + connections.lab.url() + " nor " + asked + " is responding",
+                "start a cluster (in a checkout: ./trijet up), or specify one with --cluster");
     }
 
     private static boolean isNode(String url) throws InterruptedException {
@@ -152,11 +152,11 @@ record Nodes(Connections connections) {
         for (var candidate : known) if (candidate.node().equals(node)) return new HttpApi(candidate.http());
         throw new Failure(
                 ExitCode.USAGE,
-                "there is no node '" + node + "', only "
+                "node '" + node + "' does not exist; the cluster has "
                         + String.join(
                                 ", ",
                                 known.stream().map(ClusterStatus.Node::node).toList()),
-                "trijet status lists them; name others with --cluster URL,URL");
+                "trijet status lists them; specify others with --cluster URL,URL");
     }
 
     /// The first node that answers and passes on to a leader what only that can do: one whose `level` is not the

@@ -3,7 +3,7 @@ package io.trijet.tools.cli;
 
 import picocli.CommandLine.Mixin;
 
-/// Options of commands that ask the nodes over HTTP.
+/// The options of commands that query the nodes over HTTP.
 final class NodesContext extends CommandContext {
     @Mixin
     final Connections connections = new Connections();

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Where the old cluster is, and as whom it is asked; and this one, as for other commands.
+/// The options for the old cluster's address and credentials, together with the usual ones for this cluster.
 final class OldClusterOptions extends CommandContext {
     @Mixin
     private final Connections cluster = new Connections();
@@ -26,20 +26,19 @@ final class OldClusterOptions extends CommandContext {
             names = "--from",
             paramLabel = "HOST:9876;...",
             description =
-                    "all name servers that the old cluster's clients use (default: as register-with and foreign-brokers in"
-                            + " the node's configuration say)")
+                    "all name servers that the old cluster's clients use (default: from register-with and" + " foreign-brokers in the node's configuration)")
     private Optional<String> from = Optional.empty();
 
     @Option(
             names = "--from-user-file",
             paramLabel = "FILE",
-            description = "accessKey and secretKey of a super user of the old cluster, if that has users")
+            description = "file with the accessKey and secretKey of a super user of the old cluster, if it has" + " users")
     private Optional<Path> userFile = Optional.empty();
 
     @Option(
             names = "--from-trust",
             paramLabel = "FILE",
-            description = "PEM file with the issuers of the old cluster's certificates, if that speaks TLS")
+            description = "PEM file with the issuers of the old cluster's certificates, if it uses TLS")
     private Optional<Path> trust = Optional.empty();
 
     @Override
@@ -52,7 +51,8 @@ final class OldClusterOptions extends CommandContext {
         return new RemoteCluster(Connections.parseNameServers(cluster.nameServers()), OwnCredentials.identity());
     }
 
-    /// Tells this cluster's broker names from the old ones, which may be registered at the same place.
+    /// Distinguishes this cluster's broker names from the old ones, which may be registered with the same name
+    /// servers.
     InventoryReader reader() throws Failure {
         return new InventoryReader(old(), own().ownLeaders().keySet());
     }
@@ -70,7 +70,7 @@ final class OldClusterOptions extends CommandContext {
     RemoteCluster old() throws Failure {
         var named = from.isPresent() ? from.get() : configured();
         if (named.isBlank())
-            throw new Failure(ExitCode.USAGE, "nothing says where the old cluster is", "--from HOST:9876;HOST:9876");
+            throw new Failure(ExitCode.USAGE, "the old cluster's address is not specified", "--from HOST:9876;HOST:9876");
         return new RemoteCluster(Connections.parseNameServers(named.replace(',', ';')), identity());
     }
 
@@ -92,12 +92,12 @@ final class OldClusterOptions extends CommandContext {
             Optional<SSLContext> tls = trust.isEmpty()
                     ? Optional.empty()
                     : Optional.of(new ApiTls(trust.get(), Optional.empty()).context());
-            return new CallerIdentity(user, tls, "--from-trust FILE names its issuer");
+            return new CallerIdentity(user, tls, "specify its issuer's certificate with --from-trust FILE");
         } catch (IOException | IllegalArgumentException e) {
             throw new Failure(
                     ExitCode.USAGE,
-                    "the old cluster cannot be asked: " + e.getMessage(),
-                    "--from-trust has the certificates of its issuers",
+                    "cannot query the old cluster: " + e.getMessage(),
+                    "--from-trust must contain the certificates of its issuers",
                     e);
         }
     }

@@ -12,8 +12,8 @@ import picocli.CommandLine.Spec;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Output of a command: `-o table` or `-o json`. No colours, so there is nothing for NO_COLOR to turn off.
-/// Text of strangers in it can only be read: no character of theirs moves the cursor or turns the writing direction.
+/// The output of a command: `-o table` or `-o json`. There are no colours, so NO_COLOR has nothing to turn off.
+/// Untrusted text is sanitized: none of its characters can move the cursor or change the writing direction.
 public final class Output {
     /// Values of `-o`.
     public enum Format {
@@ -29,7 +29,7 @@ public final class Output {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "table, for people, or json, for programs (default: table)")
+            description = "table (human-readable) or json (default: table)")
     Format format = Format.TABLE;
 
     @Spec(Spec.Target.MIXEE)

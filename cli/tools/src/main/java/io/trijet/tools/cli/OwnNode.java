@@ -10,7 +10,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.List;
 
-/// The only node that runs on this machine, for commands that are not told which.
+/// The only node that runs on this machine, for commands that are given no node.
 final class OwnNode {
     private OwnNode() {}
 
@@ -24,9 +24,9 @@ final class OwnNode {
         throw new Failure(
                 ExitCode.USAGE,
                 here.isEmpty()
-                        ? "no node answers on this machine"
+                        ? "no node is responding on this machine"
                         : "this machine has more than one node: " + String.join(", ", here),
-                "name the node that you mean");
+                "specify the node");
     }
 
     private static boolean isHere(String host) {

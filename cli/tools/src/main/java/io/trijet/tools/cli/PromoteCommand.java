@@ -14,11 +14,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet promote`: through the lab, which remembers who leads, or to the node itself.
+/// `trijet promote`: sent through the lab, which remembers the leader, or to the node itself.
 @Command(
         name = "promote",
         header = "Make a node the leader (modes async and sync)",
-        description = "Makes NODE the leader. Refuses (77) to lose acknowledged messages unless told to.")
+        description = "Makes NODE the leader. Fails with exit code 77 if acknowledged messages would be lost," + " unless --accept-data-loss is given.")
 public final class PromoteCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
@@ -31,12 +31,12 @@ public final class PromoteCommand implements Callable<Integer> {
     @Option(
             names = {"--broker-name", "--group"},
             paramLabel = "NAME",
-            description = "whose lead (default: the only one)")
+            description = "the broker name (default: the only one)")
     private Optional<String> group = Optional.empty();
 
     @Option(
             names = "--accept-data-loss",
-            description = "promote even if acknowledged messages are lost by it; says how many")
+            description = "promote even if acknowledged messages are lost, and report how many")
     private boolean acceptDataLoss;
 
     /// Result of the promotion.
@@ -46,13 +46,12 @@ public final class PromoteCommand implements Callable<Integer> {
         }
 
         String toText() {
-            return node + " leads " + group + " in term " + term + "; " + loss() + "\n";
+            return node + " is the leader of " + group + " in term " + term + "; " + loss() + "\n";
         }
 
         private String loss() {
             if (lostBytes < 0 || lostMessages < 0)
-                return "what the former leader acknowledged and nobody here has is not known while it is silent:"
-                        + " trijet verify counts it";
+                return "the loss of acknowledged messages is unknown while the former leader is unreachable:" + " trijet verify counts it";
             if (lostBytes == 0 && lostMessages == 0) return "nothing was lost";
             return "lost: " + lostMessages + " messages, " + lostBytes + " bytes";
         }
@@ -83,14 +82,14 @@ public final class PromoteCommand implements Callable<Integer> {
                 .filter(candidate -> candidate.node().equals(node))
                 .findFirst()
                 .orElseThrow(() -> new Failure(
-                        ExitCode.UNREACHABLE, "no node called " + node + " answers", "name its HTTP with --node-urls"));
+                        ExitCode.UNREACHABLE, "no node named " + node + " is responding", "specify its HTTP URL with --node-urls"));
         try (var api = new HttpApi(known.http())) {
             var body = Map.of("group", name, "acceptDataLoss", acceptDataLoss);
             return api.post("/v1/promote", body, Promotion.class, PATIENCE);
         }
     }
 
-    /// Before it happens: how far the node is behind what anyone has told of.
+    /// Warns, before the promotion, how far the node is behind the furthest position that any node has reported.
     private void warn(ClusterStatus.Group seen) {
         long own = seen.replicas().stream()
                 .filter(replica -> replica.node().equals(node))
@@ -101,7 +100,6 @@ public final class PromoteCommand implements Callable<Integer> {
                 .mapToLong(ClusterStatus.Replica::end)
                 .max()
                 .orElse(own);
-        context.output.tell(node + " has the log up to " + own + "; the furthest that is known of is " + furthest
-                + ": up to " + (furthest - own) + " bytes may be lost");
+        context.output.tell(node + " has the log up to " + own + ", and the furthest known position is " + furthest + ": up to " + (furthest - own) + " bytes may be lost");
     }
 }

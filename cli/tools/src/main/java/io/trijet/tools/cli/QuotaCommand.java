@@ -25,13 +25,13 @@ import picocli.CommandLine.Option;
         name = "quota",
         header = "Limit what users, clients, topics and groups may send and receive",
         description = {
-            "Looks at and changes how much users, clients, topics and consumer groups may send and receive.",
-            "Rates count for each broker name, connections for each node."
+            "Lists and changes the quotas that limit how much users, clients, topics and consumer" + " groups may send and receive.",
+            "Rate limits apply per broker name, connection limits per node."
         })
 public final class QuotaCommand {
     /// For whom a quota is.
     static final class Who {
-        @Option(names = "--user", paramLabel = "USER", description = "a user; '*': each that has no quota of its own")
+        @Option(names = "--user", paramLabel = "USER", description = "a user, or '*' for every user without a quota of its own")
         private @Nullable String user;
 
         @Option(names = "--client", paramLabel = "ID", description = "a client by its id, or '*'")
@@ -54,25 +54,25 @@ public final class QuotaCommand {
             var scope = given();
             return SettingScope.parse(scope.toString())
                     .orElseThrow(() -> new Failure(
-                            ExitCode.USAGE, "'" + scope.name() + "' is no name", "trijet quota set --user NAME …"));
+                            ExitCode.USAGE, "'" + scope.name() + "' is not a valid name", "trijet quota set --user NAME …"));
         }
     }
 
     /// The options of `set`, one for each `QuotaKind`.
     static final class Values {
-        @Option(names = "--in", paramLabel = "RATE", description = "messages sent, as 1000/s")
+        @Option(names = "--in", paramLabel = "RATE", description = "messages sent, such as 1000/s")
         private @Nullable String in;
 
-        @Option(names = "--in-bytes", paramLabel = "RATE", description = "their bodies, as 10MB/s")
+        @Option(names = "--in-bytes", paramLabel = "RATE", description = "body bytes sent, such as 10MB/s")
         private @Nullable String inBytes;
 
         @Option(
                 names = "--out",
                 paramLabel = "RATE",
-                description = "messages received, as 1000/s; an answer without any counts as one")
+                description = "messages received, such as 1000/s; an empty response counts as one")
         private @Nullable String out;
 
-        @Option(names = "--out-bytes", paramLabel = "RATE", description = "their bytes, as 10MB/s")
+        @Option(names = "--out-bytes", paramLabel = "RATE", description = "bytes received, such as 10MB/s")
         private @Nullable String outBytes;
 
         @Option(names = "--connections", paramLabel = "N", description = "connections that send or receive")
@@ -95,7 +95,7 @@ public final class QuotaCommand {
                 if (text != null) settings.put(kind.key(), checked(kind, text));
             }
             if (settings.isEmpty())
-                throw new Failure(ExitCode.USAGE, "no quota is given", "trijet quota set --user NAME --in 1000/s");
+                throw new Failure(ExitCode.USAGE, "no quota specified", "trijet quota set --user NAME --in 1000/s");
             return settings;
         }
 
@@ -133,8 +133,8 @@ public final class QuotaCommand {
 
     @Command(
             description = {
-                "Sets quotas; those that are not named stay. They count at once.",
-                "'unlimited' exempts from a quota of '*'."
+                "Sets quotas, with immediate effect. Quotas that are not specified stay unchanged.",
+                "'unlimited' overrides a quota set for '*'."
             })
     int set(@Mixin BrokerContext context, @ArgGroup(multiplicity = "1") Who who, @Mixin Values values) throws Failure {
         var scope = who.scope();
@@ -145,18 +145,18 @@ public final class QuotaCommand {
         return context.done(new Row(scope.toString(), settings), scope + ": " + String.join(", ", shown));
     }
 
-    @Command(description = "Removes all quotas of a user, client, topic or group. Those of '*' count then.")
+    @Command(description = "Removes all quotas of a user, client, topic or group. Those set for '*' then apply.")
     int remove(@Mixin BrokerContext context, @ArgGroup(multiplicity = "1") Who who) throws Failure {
         var keys = Arrays.stream(QuotaKind.values()).map(QuotaKind::key).toList();
         context.settings().change(who.scope(), new SettingsChange(new TreeMap<>(), keys));
         return context.done(Map.of("who", who.scope().toString()), who.scope() + " has no quota of its own");
     }
 
-    @Command(description = "Who was above a quota within the last minute, and which consumer groups waited for that.")
+    @Command(description = "Shows who exceeded a quota in the last minute, and which consumer groups were throttled.")
     int throttled(@Mixin NodesContext context) throws Failure, InterruptedException {
         var list = ConsoleClient.get(context, "quotas", Map.of(), AccessPages.QuotaList.class);
         if (!list.missing().isEmpty())
-            context.output.tell("warning: no answer from " + String.join(", ", list.missing()));
+            context.output.tell("warning: no response from " + String.join(", ", list.missing()));
         return context.list(
                 list.throttled(),
                 List.of("WHO", "QUOTA", "LIMIT", "CONSUMER GROUPS"),

@@ -7,10 +7,9 @@ import java.util.Map;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 
-/// Takes messages as they come until there are as many as were asked for, and knows where each queue goes on.
+/// Accepts messages as they arrive until the requested number is reached, and tracks the next offset of each queue.
 ///
-/// A client gets messages in batches. What is behind the last one that was taken is left to the next reader of the
-/// group.
+/// A client receives messages in batches. Messages after the last accepted one are left for the group's next consumer.
 final class ReadMessages {
     private final long most;
     private final Map<MessageQueue, Long> next = new HashMap<>();

@@ -15,14 +15,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet recover`: lets the survivors of a lost majority go on.
+/// `trijet recover`: forced recovery, which lets the surviving replicas continue after the loss of a majority.
 @Command(
         name = "recover",
-        header = "Go on after a majority of the replicas is lost (mode raft)",
+        header = "Force recovery after a majority of the replicas is lost (mode raft)",
         description = {
-            "For each broker name without a majority, the node with the most complete log leads alone, and the others join it as they come back. It shows first which replicas answer and what may be lost.",
-            "Switch the lost nodes off first, or keep clients away from them: if they still run, they acknowledge messages that end in diverged/.",
-            "Exit code 0: every broker name has a leader, also by an earlier run; 77: refused, or none needs it; 75: try again; 1: one was recovered, and another is still without a leader."
+            "For each broker name without a majority, the node with the most complete log becomes" + " the leader on its own, and the others join it as they come back. The command first" + " shows which replicas respond and what may be lost.",
+            "Shut down the lost nodes first, or keep clients away from them: if they are still" + " running, they acknowledge messages that end up in diverged/.",
+            "Exit code 0: every broker name has a leader, possibly from an earlier run; 77:" + " rejected, or none needs recovery; 75: try again; 1: one was recovered, but another" + " still has no leader."
         })
 public final class RecoverCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(35);
@@ -36,7 +36,7 @@ public final class RecoverCommand implements Callable<Integer> {
             names = "--broker-name",
             paramLabel = "NAME",
             split = ",",
-            description = "only these (default: all without a majority)")
+            description = "only these broker names (default: all without a majority)")
     private List<String> brokerNames = List.of();
 
     @Option(names = "--dry-run", description = "only show what it would do")
@@ -44,13 +44,13 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Option(
             names = "--accept-data-loss",
-            description = "also if the lost replicas may have acknowledged messages that no survivor has")
+            description = "recover even if the lost replicas may have acknowledged messages that no survivor has")
     private boolean acceptsDataLoss;
 
     @Option(
             names = "--keep",
             paramLabel = "NODE",
-            description = "where two recoveries have met: the messages of this node's side go on")
+            description = "if two recoveries conflict, keep the messages of this node's side")
     private Optional<String> keep = Optional.empty();
 
     /// The HTTP of each node that has answered.
@@ -83,7 +83,7 @@ public final class RecoverCommand implements Callable<Integer> {
         return results.stream().allMatch(RecoveryText::hasLeader) ? ExitCode.DONE : ExitCode.NO;
     }
 
-    /// A node that refuses is left out, as long as another one answers.
+    /// A node that returns an error is skipped, as long as another one responds.
     private List<RecoveryAnswer> survey() throws Failure, InterruptedException {
         var answers = new ArrayList<RecoveryAnswer>();
         var refusal = Optional.<Failure>empty();
@@ -95,21 +95,21 @@ public final class RecoverCommand implements Callable<Integer> {
         if (keep.isPresent() && !known.contains(keep.get()))
             throw new Failure(
                     ExitCode.USAGE,
-                    "no node " + keep.get() + " is known here",
-                    "those known are " + String.join(", ", known));
+                    "unknown node " + keep.get(),
+                    "the known nodes are " + String.join(", ", known));
         for (var node : keep.map(List::of).orElse(List.copyOf(urls.keySet()))) {
             try {
                 answers.add(plan(node));
             } catch (Failure e) {
                 refusal = Optional.of(e);
-                context.output.tell(node + " was not asked: " + e.getMessage());
+                context.output.tell(node + " could not be queried: " + e.getMessage());
             }
         }
         if (!answers.isEmpty()) return answers;
         throw refusal.orElseGet(() -> new Failure(
                 ExitCode.UNREACHABLE,
-                "no node answers",
-                "run this on a node that survived, or name one with --node-urls"));
+                "no node is responding",
+                "run this on a surviving node, or specify one with --node-urls"));
     }
 
     private String url(String node) throws Failure {
@@ -117,8 +117,8 @@ public final class RecoverCommand implements Callable<Integer> {
         if (url != null) return url;
         throw new Failure(
                 ExitCode.UNREACHABLE,
-                node + " does not answer here",
-                "run this on its machine, or name its HTTP with --node-urls");
+                node + " is unreachable from here",
+                "run this on its machine, or specify its HTTP URL with --node-urls");
     }
 
     private List<RecoveryAnswer.RecoveryRow> wanted(List<RecoveryAnswer.RecoveryRow> all) throws Failure {
@@ -127,7 +127,7 @@ public final class RecoverCommand implements Callable<Integer> {
             if (!known.contains(name))
                 throw new Failure(
                         ExitCode.USAGE,
-                        "there is no broker name " + name,
+                        "unknown broker name " + name,
                         "the cluster has " + String.join(", ", known));
         return all.stream()
                 .filter(plan -> brokerNames.isEmpty() || brokerNames.contains(plan.brokerName()))
@@ -148,7 +148,7 @@ public final class RecoverCommand implements Callable<Integer> {
             if (e.code() != ExitCode.REFUSED) throw e;
             throw new Failure(
                     e.code(),
-                    founder + " is to lead " + names + ", and refuses: " + e.getMessage(),
+                    founder + " was chosen to lead " + names + ", but rejected the request: " + e.getMessage(),
                     "run this on the machine of " + founder,
                     e);
         }
@@ -171,11 +171,11 @@ public final class RecoverCommand implements Callable<Integer> {
         if (plans.stream().noneMatch(RecoveryAnswer.RecoveryRow::isRecovering))
             throw new Failure(
                     ExitCode.REFUSED,
-                    "nothing was changed: every broker name has a leader, or a majority that answers",
+                    "nothing was changed: every broker name has a leader, or a majority that responds",
                     "trijet status shows what else may be wrong");
     }
 
-    /// The lead may have moved on to a node that has joined.
+    /// Leadership may have moved to a node that has joined since.
     private void awaitServing(RecoveryAnswer.RecoveryRow done) throws Failure, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (Nodes.replication(url(done.founder()))
@@ -185,8 +185,8 @@ public final class RecoverCommand implements Callable<Integer> {
             if (System.nanoTime() - deadline > 0)
                 throw new Failure(
                         ExitCode.TRY_AGAIN,
-                        done.brokerName() + " was recovered by " + done.founder() + ", which does not lead it yet",
-                        "look at that node's log, and run this again");
+                        done.brokerName() + " was recovered by " + done.founder() + ", which is not its leader yet",
+                        "check that node's log, and run this again");
             Thread.sleep(POLL);
         }
     }

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
 
-/// Chooses, from what each node says of a forced recovery, what to do with each broker name. Pure.
+/// Chooses what to do with each broker name, from each node's preview of a forced recovery. Pure.
 ///
-/// The nodes may be on both sides of a partition. One that knows of a leader or of a rival outweighs all others, and of
-/// several that would go on alone only the one with the most complete log does.
+/// The nodes may be on both sides of a partition. A node that knows of a leader or of a competing recovery overrides
+/// all others. Of several nodes that could continue alone, only the one with the most complete log does.
 final class RecoveryChoice {
     private static final List<String> BY_WEIGHT = List.of("refused", "possible", "needless", "contested");
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// What `trijet recover` prints for people. Pure.
+/// The human-readable output of `trijet recover`. Pure.
 final class RecoveryText {
     private RecoveryText() {}
 
@@ -17,7 +17,7 @@ final class RecoveryText {
 
     /// Where each log ends, and what would be done.
     static String plan(List<RecoveryAnswer.RecoveryRow> plans) {
-        var table = new TextTable("BROKER NAME", "NODE", "STATE", "TERM", "LOG ENDS AT");
+        var table = new TextTable("BROKER NAME", "NODE", "STATE", "TERM", "LOG END");
         var lines = new ArrayList<String>();
         for (var plan : plans) {
             for (var replica : plan.replicas())
@@ -34,8 +34,8 @@ final class RecoveryText {
 
     private static String state(RecoveryAnswer.SurvivorRow replica) {
         if (!replica.answers()) return "is not responding";
-        if (!replica.isWhole()) return "answers, incomplete or damaged";
-        return replica.votes() ? "answers" : "answers, has no vote";
+        if (!replica.isWhole()) return "responding, incomplete or corrupt";
+        return replica.votes() ? "answers" : "responding, not a voter";
     }
 
     private static String end(RecoveryAnswer.SurvivorRow replica) {
@@ -46,9 +46,9 @@ final class RecoveryText {
     private static String intent(RecoveryAnswer.RecoveryRow plan) {
         if (plan.verdict().equals("needless")) return "needs no recovery: " + plan.why();
         if (!plan.verdict().equals("possible")) return "cannot be recovered: " + plan.why();
-        if (!plan.mayLose()) return plan.founder() + " would lead, and nothing is lost: " + plan.why();
+        if (!plan.mayLose()) return plan.founder() + " would become the leader, and nothing is lost: " + plan.why();
         var since = plan.newestMillis() > 0 ? " after " + CommandContext.time(plan.newestMillis()) : "";
-        return plan.founder() + " would lead, and MESSAGES STORED" + since.toUpperCase(Locale.ROOT) + " MAY BE LOST: "
+        return plan.founder() + " would become the leader, and MESSAGES STORED" + since.toUpperCase(Locale.ROOT) + " MAY BE LOST: "
                 + plan.why();
     }
 
@@ -59,13 +59,12 @@ final class RecoveryText {
                 lines.add(result.brokerName() + " was recovered by " + result.founder() + ", in generation "
                         + result.generation());
             else if (result.isRecovering() && hasLeader(result))
-                lines.add(result.brokerName() + " was recovered before");
+                lines.add(result.brokerName() + " was already recovered");
             else if (!hasLeader(result))
                 lines.add(result.brokerName() + " was NOT recovered, run this again: " + result.why());
         }
         lines.add(
-                "The other nodes may still run behind a partition. What they acknowledge there is kept in diverged/ when they"
-                        + " come back, and can be sent again: see zones.md. Start or replace them soon, to have more than one copy.");
+                "The other nodes may still be running behind a partition. Messages that they acknowledge" + " there are saved in diverged/ when they come back, and can be resent: see zones.md." + " Start or replace them soon, to have more than one replica.");
         return String.join("\n", lines);
     }
 }

@@ -20,11 +20,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet group reset`: shows what a reset skips or repeats, asks, and then sets exactly the offsets that it showed.
+/// `trijet group reset`: previews what a reset skips or repeats, asks for confirmation, and then sets exactly the
+/// previewed offsets.
 @Command(
         name = "reset",
         description =
-                "Moves a group to the start, the end, a time or an offset, after a preview of what it skips or gets again. Its consumers may keep running.")
+                "Resets a group's offsets to the start, the end, a time or an offset, after a preview of" + " what it will skip or receive again. Its consumers may keep running.")
 final class ResetCommand implements Callable<Integer> {
     @Mixin
     private final NodesContext context = new NodesContext();
@@ -38,7 +39,7 @@ final class ResetCommand implements Callable<Integer> {
     @ArgGroup(multiplicity = "1")
     private Target target = new Target();
 
-    @Option(names = "--topic", description = "only this topic (default: all that it consumes, without its retries)")
+    @Option(names = "--topic", description = "only this topic (default: all topics that it consumes, except its retry topics)")
     private Optional<String> topic = Optional.empty();
 
     @Option(names = "--broker", paramLabel = "NAME", description = "only the queues of this broker name")
@@ -52,16 +53,16 @@ final class ResetCommand implements Callable<Integer> {
 
     /// Where the group is to go on.
     static final class Target {
-        @Option(names = "--to-start", description = "the oldest message that is kept")
+        @Option(names = "--to-start", description = "the oldest retained message")
         private boolean isStart;
 
-        @Option(names = "--to-end", description = "behind the newest message")
+        @Option(names = "--to-end", description = "after the newest message")
         private boolean isEnd;
 
         @Option(
                 names = "--to-time",
                 paramLabel = "TIME",
-                description = "the first message since then: 2026-01-31T12:00:00Z, or 30m for so long ago")
+                description = "the first message stored since this time: 2026-01-31T12:00:00Z, or 30m for 30 minutes" + " ago")
         private Optional<String> time = Optional.empty();
 
         @Option(names = "--to-offset", paramLabel = "N", description = "this offset in each queue")
@@ -70,7 +71,7 @@ final class ResetCommand implements Callable<Integer> {
         private Map<String, Object> fields() throws Failure {
             if (offset.isPresent()) return Map.of("to", "offset", "offset", offset.get());
             if (time.isPresent()) return Map.of("to", "time", "millis", millis(time.get()));
-            if (isStart == isEnd) throw new Failure(ExitCode.USAGE, "no target is given", "trijet group reset --help");
+            if (isStart == isEnd) throw new Failure(ExitCode.USAGE, "no target specified", "trijet group reset --help");
             return Map.of("to", isStart ? "start" : "end");
         }
 
@@ -82,7 +83,7 @@ final class ResetCommand implements Callable<Integer> {
             } catch (DateTimeParseException | IllegalArgumentException e) {
                 throw new Failure(
                         ExitCode.USAGE,
-                        "--to-time " + text + " is no time",
+                        "--to-time " + text + " is not a valid time",
                         "for example 2026-01-31T12:00:00Z, or 30m",
                         e);
             }
@@ -103,7 +104,7 @@ final class ResetCommand implements Callable<Integer> {
             confirm(plan);
             reset(console, plan.queues().stream().map(ResetCommand::move).toList());
         }
-        context.output.tell("group " + group + " is reset; a consumer that runs follows within half a minute");
+        context.output.tell("group " + group + " is reset; running consumers pick up the new offsets within half a minute");
         return ExitCode.DONE;
     }
 
@@ -115,7 +116,7 @@ final class ResetCommand implements Callable<Integer> {
                 console.post("reset", Map.of("consumer", group, "queues", part));
             } catch (Failure e) {
                 if (done == 0) throw e;
-                var hint = "at least " + done + " of " + moves.size() + " queues are reset; run the command again";
+                var hint = "at least " + done + " of " + moves.size() + " queues were reset; run the command again";
                 throw new Failure(e.code(), String.valueOf(e.getMessage()), hint, e);
             }
         }
@@ -127,8 +128,8 @@ final class ResetCommand implements Callable<Integer> {
 
     private void confirm(OffsetReset plan) throws Failure {
         var warnings = new ArrayList<String>();
-        if (plan.skipped() > 0) warnings.add("group " + group + " will never get " + plan.skipped() + " messages");
-        if (plan.repeated() > 0) warnings.add("group " + group + " will get " + plan.repeated() + " messages again");
+        if (plan.skipped() > 0) warnings.add("group " + group + " will skip " + plan.skipped() + " messages");
+        if (plan.repeated() > 0) warnings.add("group " + group + " will receive " + plan.repeated() + " messages again");
         if (!warnings.isEmpty() && !confirmation.isAvailable())
             throw new Failure(ExitCode.REFUSED, "nothing was changed", "--yes confirms the preview");
         confirmation.ask(warnings, context.output::tell);
@@ -140,6 +141,6 @@ final class ResetCommand implements Callable<Integer> {
                 List.of("TOPIC", "BROKER", "QUEUE", "FROM", "TO", "SKIPPED", "REPEATED"),
                 (rows, row) -> rows.row(
                         row.topic(), row.group(), row.queue(), row.from(), row.to(), row.skipped(), row.repeated()));
-        return table + "in all: " + plan.skipped() + " skipped, " + plan.repeated() + " repeated\n";
+        return table + "total: " + plan.skipped() + " skipped, " + plan.repeated() + " repeated\n";
     }
 }

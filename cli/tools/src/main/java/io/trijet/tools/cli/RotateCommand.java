@@ -9,13 +9,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet user rotate`: a new secret, without a pause for the clients that have the former one.
+/// `trijet user rotate`: issues a new secret without downtime for the clients that have the old one.
 @Command(
         name = "rotate",
         description = {
             "Gives a user a new secret, and keeps the old one valid for a while.",
-            "Clients can then change one by one. 'trijet user list' shows when each secret was last used, and"
-                    + " --finish ends the old one sooner."
+            "Clients can then switch one by one. 'trijet user list' shows when each secret was last" + " used, and --finish revokes the old one early."
         })
 final class RotateCommand implements Callable<Integer> {
     @Mixin
@@ -35,7 +34,7 @@ final class RotateCommand implements Callable<Integer> {
             description = "how long both are valid, such as 30m, 24h or 7d (default: ${DEFAULT-VALUE})")
     private Duration overlap = Duration.ofDays(1);
 
-    @Option(names = "--finish", description = "make the former secret void now, and no new one")
+    @Option(names = "--finish", description = "revoke the old secret now, without creating a new one")
     private boolean isFinish;
 
     @Override

@@ -24,9 +24,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Messages that `trijet log messages` printed, to be sent again: each to the queue it was in where there still is
-/// one, so that its order with the others of that queue holds, and under its old unique key, by which consumers
-/// can tell it.
+/// Messages printed by `trijet log messages`, to be resent. Each goes to its original queue if that still exists, which
+/// preserves the order within the queue, and keeps its unique key, by which consumers can recognize it.
 record SavedMessages(Path file, long skip) {
     /// What a broker adds, or what speaks of the broker that had it. Then what is over: with these the message would
     /// wait once more for its time, or for ever for its transaction.
@@ -43,8 +42,8 @@ record SavedMessages(Path file, long skip) {
     /// Result of sending again. `stopped` says why not all were sent; empty if they were.
     record Resent(long acknowledged, long lines, String stopped) {
         String toText() {
-            var text = "sent again " + acknowledged + " messages\n";
-            return stopped.isEmpty() ? text : text + stopped + "; go on with --skip " + lines + "\n";
+            var text = "resent " + acknowledged + " messages\n";
+            return stopped.isEmpty() ? text : text + stopped + "; resume with --skip " + lines + "\n";
         }
     }
 
@@ -72,12 +71,12 @@ record SavedMessages(Path file, long skip) {
             var parsed = JsonMapper.shared().readTree(line);
             if (parsed.path("stored").isString()) return parsed;
         } catch (JacksonException _) {
-            // Told below, like a line that is JSON and no message.
+            // Reported below, like a line that is valid JSON but not a message.
         }
         throw new Failure(
                 ExitCode.USAGE,
-                "line " + number + " of " + file + " is no message as 'trijet log messages' prints it",
-                "nothing of it and of what follows was sent; go on behind it with --skip " + number);
+                "line " + number + " of " + file + " is not a message in the format of 'trijet log messages'",
+                "this line and the following ones were not sent; resume after it with --skip " + number);
     }
 
     /// Empty if it was acknowledged, else why not.
@@ -86,7 +85,7 @@ record SavedMessages(Path file, long skip) {
         var stored =
                 ByteBuffer.wrap(Base64.getDecoder().decode(line.path("stored").asString("")));
         var saved = MessageDecoder.decode(stored, true, true);
-        if (saved == null) return "the message is damaged";
+        if (saved == null) return "the message is corrupt";
         var message = again(saved);
         try {
             var queue =

@@ -24,14 +24,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet send`: through the official client, one message after the other.
+/// `trijet send`: sends through the official client, one message at a time.
 @Command(
         name = "send",
         header = "Send messages",
         description = {
-            "Sends messages through the official client. Exit code 0: all acknowledged, 1: not.",
-            "'trijet send TOPIC' without --body, --body-file or --count sends each line of the standard input, and stops"
-                    + " at the first that is not acknowledged."
+            "Sends messages through the official client. Exit code 0: all were acknowledged, 1: some" + " were not.",
+            "'trijet send TOPIC' without --body, --body-file or --count sends each line of standard" + " input, and stops at the first that is not acknowledged."
         })
 public final class SendCommand implements Callable<Integer> {
     /// The client's own 3 seconds run from its first look for a route: on a busy machine a process that has just
@@ -51,13 +50,13 @@ public final class SendCommand implements Callable<Integer> {
             names = "--file",
             paramLabel = "FILE",
             description =
-                    "sends again what 'trijet log messages' printed into it; stops at the first that is not taken")
+                    "resend the messages that 'trijet log messages' wrote to this file; stops at the first" + " that is not accepted")
     private Optional<Path> file = Optional.empty();
 
-    @Option(names = "--skip", paramLabel = "LINES", description = "begins so many lines later in it")
+    @Option(names = "--skip", paramLabel = "LINES", description = "skip this many lines of the file")
     private long skip;
 
-    @Option(names = "--count", paramLabel = "N", description = "so many messages with the same body (default: 1)")
+    @Option(names = "--count", paramLabel = "N", description = "send this many messages with the same body (default: 1)")
     private Optional<Integer> count = Optional.empty();
 
     @Option(names = "--body", paramLabel = "TEXT", description = "the text of every message (default: its number)")
@@ -66,10 +65,10 @@ public final class SendCommand implements Callable<Integer> {
     @Option(
             names = "--body-file",
             paramLabel = "FILE",
-            description = "the whole file is the body; - for the standard input")
+            description = "use the whole file as the body; - for standard input")
     private Optional<String> bodyFile = Optional.empty();
 
-    @Option(names = "--stdin", description = "each line of the standard input is a message, also with --topic")
+    @Option(names = "--stdin", description = "send each line of standard input as a message, even with --topic")
     private boolean isStdin;
 
     private final InputStream standardInput;
@@ -133,7 +132,7 @@ public final class SendCommand implements Callable<Integer> {
             return sent.acknowledged() == sent.sent() ? ExitCode.DONE : ExitCode.NO;
         } catch (MQClientException e) {
             throw new Failure(
-                    ExitCode.UNREACHABLE, "the client does not start: " + e.getMessage(), "check --cluster", e);
+                    ExitCode.UNREACHABLE, "the client failed to start: " + e.getMessage(), "check --cluster", e);
         } finally {
             producer.shutdown();
         }
@@ -141,7 +140,7 @@ public final class SendCommand implements Callable<Integer> {
 
     private void check() throws Failure {
         if (topic.isGiven() == file.isPresent())
-            throw new Failure(ExitCode.USAGE, "nothing to send, or two things", "give either a topic or --file");
+            throw new Failure(ExitCode.USAGE, "exactly one of a topic and --file is required", "specify either a topic or --file");
         if (file.isPresent()) {
             if (!options.areGiven() && bodyFile.isEmpty() && !isStdin) return;
             throw new Failure(ExitCode.USAGE, "--file sends saved messages as they are", "for a body: --body-file");
@@ -153,8 +152,8 @@ public final class SendCommand implements Callable<Integer> {
         if ((body.isPresent() && bodyFile.isPresent()) || (isStdin && (hasBody || count.isPresent())))
             throw new Failure(
                     ExitCode.USAGE,
-                    "more than one option says what to send",
-                    "give one of --body, --body-file and --stdin; --stdin takes no --count");
+                    "more than one option specifies the body",
+                    "use only one of --body, --body-file and --stdin; --stdin cannot be combined with --count");
     }
 
     /// With `--topic` alone a numbered message is sent: scripts that do so may have an input of their own.
@@ -164,7 +163,7 @@ public final class SendCommand implements Callable<Integer> {
 
     private BodySource bodies() throws IOException {
         if (readsLines()) {
-            if (Output.isTerminal()) context.output.tell("each line is a message; Ctrl-D ends");
+            if (Output.isTerminal()) context.output.tell("each line is a message; press Ctrl-D to finish");
             return BodySource.lines(standardInput);
         }
         int times = count.orElse(1);
@@ -176,7 +175,7 @@ public final class SendCommand implements Callable<Integer> {
             }
         }
         if (body.isEmpty() && standardInput.available() > 0)
-            context.output.tell("the standard input is not sent: --stdin sends its lines");
+            context.output.tell("standard input is ignored: use --stdin to send its lines");
         return BodySource.counted(times, i -> body.orElse("message " + i).getBytes(StandardCharsets.UTF_8));
     }
 

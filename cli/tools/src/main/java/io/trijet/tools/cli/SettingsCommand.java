@@ -18,13 +18,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet config set|unset|show`: the configuration of nodes while they run. `config convert`, which works on files,
-/// belongs to the program of a node.
+/// `trijet config set|unset|show`: the runtime configuration of nodes. `config convert`, which works on files, belongs
+/// to the node's program.
 @Command(
         name = "config",
-        header = "Show and change settings; convert a broker.conf of RocketMQ",
-        description = "Shows and changes the configuration of nodes while they run.",
-        footer = {"", "'trijet config convert broker.conf' writes a node's configuration file from one of RocketMQ."})
+        header = "Show and change settings; convert a RocketMQ broker.conf",
+        description = "Shows and changes the configuration of running nodes.",
+        footer = {"", "'trijet config convert broker.conf' converts a RocketMQ configuration file into one for" + " a node."})
 public final class SettingsCommand {
     /// A change waits for a leader and for every live node.
     private static final Duration PATIENCE = Duration.ofSeconds(35);
@@ -37,10 +37,9 @@ public final class SettingsCommand {
 
     @Command(
             description = {
-                "Sets keys for all nodes or for one, at once and until they are unset.",
-                "The value of a node counts more than that of the cluster, and that more than the node's file."
-                        + " 'config show' shows which keys may change.",
-                "A shorter retention says how many messages it deletes, and asks on a terminal."
+                "Sets keys for all nodes or for one. They take effect at once, and apply until they are" + " unset.",
+                "A node's value overrides the cluster's, which overrides the node's file. 'config show'" + " shows which keys can be changed.",
+                "Shortening the retention reports how many messages it deletes, and asks for" + " confirmation on a terminal."
             })
     int set(
             @Mixin NodesContext context,
@@ -52,7 +51,7 @@ public final class SettingsCommand {
         return change(context, confirmation, new Changed(scope(node), values, List.of()));
     }
 
-    @Command(description = "Lets keys have again what the cluster, the node's file or the default says.")
+    @Command(description = "Reverts keys to the value from the cluster, the node's file or the default.")
     int unset(
             @Mixin NodesContext context,
             @Option(names = "--node", paramLabel = NODE, description = OF_NODE) Optional<String> node,
@@ -84,15 +83,14 @@ public final class SettingsCommand {
 
     @Command(
             description = {
-                "Shows a node's current configuration, and where each value comes from.",
-                "FROM is default, file, environment or flag as when the node started, and cluster or node for"
-                        + " what was set since."
+                "Shows a node's current configuration, and the source of each value.",
+                "FROM is default, file, environment or flag for values from the node's start, and" + " cluster or node for values set at runtime."
             })
     int show(
             @Mixin NodesContext context,
-            @Option(names = "--node", paramLabel = NODE, description = "default: the first that answers")
+            @Option(names = "--node", paramLabel = NODE, description = "default: the first node that responds")
                     Optional<String> node,
-            @Option(names = "--all", description = "also what has its default") boolean all,
+            @Option(names = "--all", description = "also show keys that have their default value") boolean all,
             @Parameters(paramLabel = "KEY", arity = "0..*", description = "only these") @Nullable List<String> keys)
             throws Failure, InterruptedException {
         var nodes = context.nodes();
@@ -125,11 +123,11 @@ public final class SettingsCommand {
     private static void checkKnown(NodeSettings page, Set<String> wanted) throws Failure {
         for (var key : wanted)
             if (page.settings().stream().noneMatch(each -> each.key().equals(key)))
-                throw new Failure(ExitCode.USAGE, "there is no key '" + key + "'", "trijet config show --all");
+                throw new Failure(ExitCode.USAGE, "unknown key '" + key + "'", "trijet config show --all");
     }
 
     private static HttpApi any(Nodes nodes) throws Failure, InterruptedException {
         return nodes.toLeader(account -> Integer.MAX_VALUE)
-                .orElseThrow(() -> new Failure(ExitCode.TRY_AGAIN, "no node answers yet", "trijet status"));
+                .orElseThrow(() -> new Failure(ExitCode.TRY_AGAIN, "no node is responding yet", "trijet status"));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Says what a change of settings deletes, before it is made.
+/// Reports what a change of settings will delete, before it is made.
 final class SettingsWarnings {
     private static final Duration PATIENCE = Duration.ofSeconds(35);
     private static final String ARCHIVE_GRACE = "archive-grace";
@@ -50,11 +50,11 @@ final class SettingsWarnings {
     }
 
     static List<String> of(List<DeletionPreview> previews) {
-        if (previews.isEmpty()) return List.of("no node could say whether this deletes messages, or how many");
+        if (previews.isEmpty()) return List.of("no node could determine whether this deletes messages, or how many");
         var warnings = new ArrayList<String>();
         var ofLog = new ArrayList<String>();
         for (var each : previews.getFirst().shortened()) {
-            var change = each.key() + " goes from " + each.from() + " to " + each.to();
+            var change = each.key() + " changes from " + each.from() + " to " + each.to();
             if (each.key().equals(ARCHIVE_GRACE))
                 warnings.add(change + ": archived objects that older backups need are deleted sooner");
             else ofLog.add(change);
@@ -67,7 +67,7 @@ final class SettingsWarnings {
         long count =
                 counts(previews).values().stream().mapToLong(Long::longValue).sum();
         var text = String.format(
-                Locale.ROOT, "%,d %s deleted now, for good", count, count == 1 ? "message is" : "messages are");
+                Locale.ROOT, "%,d %s deleted now, permanently", count, count == 1 ? "message is" : "messages are");
         var uncounted = uncounted(previews);
         return uncounted.isEmpty() ? text : text + ", and an unknown number on " + String.join(", ", uncounted);
     }

@@ -12,15 +12,15 @@ import picocli.CommandLine.Option;
 /// `trijet status`: exit code 0 if healthy, 1 if not.
 @Command(
         name = "status",
-        header = "Show who leads, who is in sync, and how far behind",
-        description = "Who leads, who is in sync, how far behind. Exit code 0: healthy, 1: not, 69: nobody answers.")
+        header = "Show leaders, in-sync replicas and replication lag",
+        description = "Shows the leaders, the in-sync replicas and the replication lag. Exit code 0: healthy," + " 1: unhealthy, 69: no node responds.")
 public final class StatusCommand implements Callable<Integer> {
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
     @Mixin
     private NodesContext context = new NodesContext();
 
-    @Option(names = "--watch", description = "again and again, until Ctrl-C")
+    @Option(names = "--watch", description = "refresh continuously, until Ctrl-C")
     private boolean watch;
 
     @Option(
@@ -28,10 +28,10 @@ public final class StatusCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "1s",
             converter = UnitOptions.TimeOrMillis.class,
-            description = "pause between two updates, as 5s; a bare number is milliseconds (default: ${DEFAULT-VALUE})")
+            description = "time between updates, such as 5s; a bare number is milliseconds (default:" + " ${DEFAULT-VALUE})")
     private Duration interval = Duration.ofSeconds(1);
 
-    @Option(names = "--exit-when-healthy", description = "with --watch: end with 0 as soon as the cluster is healthy")
+    @Option(names = "--exit-when-healthy", description = "with --watch: exit with 0 as soon as the cluster is healthy")
     private boolean exitWhenHealthy;
 
     @Override

@@ -13,7 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 
-/// The file in a node's data directory by which whoever may write there gives the cluster a super user.
+/// The file in a node's data directory through which anyone with write access to it can give the cluster a super user.
 record SuperUserRequest(Path data) {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -30,7 +30,7 @@ record SuperUserRequest(Path data) {
                 if (!Files.exists(file)) return true;
                 if (read(file) instanceof SuperUserFile.Refused(var why)) {
                     Files.delete(file);
-                    throw new Failure(ExitCode.REFUSED, "the cluster refuses: " + why, "the node's log has more");
+                    throw new Failure(ExitCode.REFUSED, "the cluster rejected the request: " + why, "see the node's log for details");
                 }
                 Thread.sleep(PAUSE);
             }
@@ -39,7 +39,7 @@ record SuperUserRequest(Path data) {
             throw new Failure(
                     ExitCode.REFUSED,
                     "the data directory " + data + " cannot be used: " + e,
-                    "run this on a node's machine as the user of the node, or as root",
+                    "run this on a node's machine, as the node's user or as root",
                     e);
         }
     }
@@ -48,7 +48,7 @@ record SuperUserRequest(Path data) {
         try {
             return SuperUserFile.parse(Files.readString(file));
         } catch (NoSuchFileException _) {
-            return new SuperUserFile.Refused("nothing was asked");
+            return new SuperUserFile.Refused("the request file does not exist");
         }
     }
 

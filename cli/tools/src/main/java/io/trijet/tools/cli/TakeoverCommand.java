@@ -25,17 +25,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet takeover plan|copy|move|close|watch|dead-letters|open|back`. Changes nothing of an old cluster but who sends
-/// to it.
+/// `trijet takeover plan|copy|move|close|watch|dead-letters|open|back`. Changes nothing in an old cluster except
+/// whether producers send to it.
 @Command(
         name = "takeover",
         header = "Take over the clients of a running RocketMQ cluster",
-        description = "Takes over the clients of a running cluster of Apache RocketMQ: docs/migrate.md has the steps.")
+        description = "Migrates the clients of a running Apache RocketMQ cluster to this one: docs/migrate.md" + " has the steps.")
 public final class TakeoverCommand {
     private static final String BROKER = "BROKER";
-    private static final String IGNORE = "groups of consumers that nobody needs any more";
+    private static final String IGNORE = "consumer groups that are no longer needed";
 
-    @Command(description = "What the old cluster has, what becomes of it here, and what waits there. Changes nothing.")
+    @Command(description = "Shows what the old cluster has, how each item is migrated, and what is still pending" + " there. Changes nothing.")
     int plan(@Mixin OldClusterOptions context) throws Failure {
         var reader = context.readerAlone();
         var plan = TakeoverPlan.of(reader, reader.ours().isEmpty() ? Optional.empty() : Optional.of(context.own()));
@@ -61,19 +61,19 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Makes the old cluster's users, groups, settings and topics here. Can be repeated: what is here stays as it is.",
-                "Topics that are read in order stay closed here until trijet takeover move."
+                "Creates the old cluster's users, groups, settings and topics in this cluster. Can be" + " repeated: existing ones stay unchanged.",
+                "Ordered topics stay closed in this cluster until trijet takeover move."
             })
     int copy(
             @Mixin OldClusterOptions context,
             @Mixin RoutePollOption poll,
-            @Option(names = "--replace", description = "give what differs here the old cluster's settings")
+            @Option(names = "--replace", description = "overwrite settings that differ with those of the old cluster")
                     boolean replace,
             @Option(
                             names = "--ordered",
                             split = ",",
                             paramLabel = "TOPIC",
-                            description = "also read in order, by consumers that are not connected now")
+                            description = "additional ordered topics, whose consumers are not currently connected")
                     Set<String> ordered)
             throws Failure, InterruptedException {
         var items = new MetadataCopy(context.own(), replace, poll.known(), context.output::tell)
@@ -88,9 +88,8 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Moves a topic whose messages are read in order.",
-                "Producers move first, and consumers once they have read everything there. Takes 35 s, and as"
-                        + " long as consumers need. Can be repeated after an interruption."
+                "Moves a topic whose messages are consumed in order.",
+                "Producers move first, and consumers once they have read everything on the old brokers." + " Takes 35 s plus the time that consumers need. Can be repeated after an interruption."
             })
     int move(
             @Mixin OldClusterOptions context,
@@ -99,7 +98,7 @@ public final class TakeoverCommand {
             @Option(
                             names = "--pause",
                             description =
-                                    "let its sends fail for up to 35 s: keeps order also if a key has several producers")
+                                    "let sends to the topic fail for up to 35 s, which preserves order even if a key has" + " several producers")
                     boolean pauses,
             @Option(names = "--ignore", split = ",", paramLabel = "GROUP", description = IGNORE) Set<String> ignored)
             throws Failure, InterruptedException {
@@ -108,7 +107,7 @@ public final class TakeoverCommand {
         return context.done(Map.of("moved", topic), "topic " + topic + " has moved");
     }
 
-    @Command(description = "Sends producers elsewhere than to an old broker, within 30 s. Consumers go on there.")
+    @Command(description = "Closes an old broker to producers, which move elsewhere within 30 s. Consumers keep" + " reading from it.")
     int close(
             @Mixin OldClusterOptions context,
             @Parameters(paramLabel = BROKER) String broker,
@@ -116,21 +115,20 @@ public final class TakeoverCommand {
                             names = "--unused",
                             split = ",",
                             paramLabel = "TOPIC",
-                            description = "topics that nobody sends to any more")
+                            description = "topics that no longer have producers")
                     Set<String> unused)
             throws Failure {
         var old = context.old();
         new BrokerGate(old, broker).close(context.reader(), unused == null ? Set.of() : unused);
         new ClosedMarks(context.own()).set(broker, true);
         for (var absent : old.absent())
-            context.output.tell("name server " + absent + " does not answer: it may offer " + broker
-                    + " to producers again when it is back");
+            context.output.tell("name server " + absent + " is not responding: it may advertise " + broker + " to producers again when it is back");
         return context.done(
                 Map.of("closed", broker),
                 broker + " is closed to producers; trijet takeover watch " + broker + " keeps it closed");
     }
 
-    @Command(description = "Lets producers send to an old broker again.")
+    @Command(description = "Reopens an old broker to producers.")
     int open(@Mixin OldClusterOptions context, @Parameters(paramLabel = BROKER) String broker) throws Failure {
         try {
             new ClosedMarks(context.own()).set(broker, false);
@@ -145,15 +143,15 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "The way back: sends producers to the old brokers alone. Consumers read on here. Topics that moved stay."
+                "Rolls back: directs producers to the old brokers only. Consumers keep reading from this" + " cluster. Topics that were moved stay here."
             })
     int back(
             @Mixin OldClusterOptions context,
             @Mixin RoutePollOption poll,
-            @Option(names = "--undo", description = "let producers send here again") boolean undo)
+            @Option(names = "--undo", description = "let producers send to this cluster again") boolean undo)
             throws Failure, InterruptedException {
         var withdrawal = new Withdrawal(context.reader(), context.own(), poll.known());
-        if (!undo) context.output.tell("producers have " + poll.known().toSeconds() + " s to ask for their routes ...");
+        if (!undo) context.output.tell("waiting " + poll.known().toSeconds() + " s for producers to refresh their routes ...");
         var topics = undo ? withdrawal.undo() : withdrawal.begin();
         return context.done(
                 Map.of(undo ? "opened" : "closed", topics),
@@ -162,14 +160,14 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Keeps an old broker closed to producers, and shows what is left there, until it may be switched off.",
-                "After trijet takeover back, it shows the same of a broker name of this cluster."
+                "Keeps an old broker closed to producers and shows what is left on it, until it is" + " drained and can be shut down.",
+                "After trijet takeover back, it shows the same for a broker name of this cluster."
             })
     int watch(
             @Mixin OldClusterOptions context,
             @Parameters(paramLabel = BROKER) String broker,
             @Mixin RoutePollOption poll,
-            @Option(names = "--once", description = "look once: exit code 1 if anything is left") boolean once,
+            @Option(names = "--once", description = "check once: exit code 1 if anything is left") boolean once,
             @Option(names = "--ignore", split = ",", paramLabel = "GROUP", description = IGNORE) Set<String> ignored)
             throws Failure, InterruptedException {
         var watch = BrokerWatch.of(
@@ -191,17 +189,16 @@ public final class TakeoverCommand {
         return context.done(
                 Map.of("empty", broker),
                 unchecked.isEmpty()
-                        ? broker + " is empty: it may be switched off, with SIGTERM"
-                        : "WARNING: see to the " + unchecked + " above before " + broker
-                                + " is switched off, with SIGTERM. Nothing else is left there"
+                        ? broker + " is empty: it can be shut down, with SIGTERM"
+                        : "WARNING: deal with the " + unchecked + " above before you shut down " + broker + " with SIGTERM. Nothing else is left on it"
                                 + (unchecked.contains("dead letters") && !watch.isOwn()
-                                        ? ". trijet takeover dead-letters copies those"
+                                        ? ". trijet takeover dead-letters copies the dead letters"
                                         : ""));
     }
 
     @Command(
             name = "dead-letters",
-            description = "Copies the old brokers' dead letters into the same topics here. Can be repeated.")
+            description = "Copies the old brokers' dead letters into the same topics of this cluster. Can be" + " repeated.")
     int deadLetters(@Mixin OldClusterOptions context) throws Failure {
         var copied = new DeadLetterCopy(context.reader(), context.own(), context.output::tell).run();
         return context.done(
@@ -220,7 +217,7 @@ public final class TakeoverCommand {
                 : "open to producers: " + left.openTopics().stream().limit(5).collect(Collectors.joining(", ")) + "\n";
         var sends = "messages per second: " + Math.round(left.sendsPerSecond()) + "\n";
         var findings = left.findings().isEmpty()
-                ? "nothing waits on " + left.broker() + "\n"
+                ? "nothing is pending on " + left.broker() + "\n"
                 : CommandContext.table(
                                 left.findings(),
                                 List.of("LEFT ON " + left.broker(), "OF", "HOW MUCH"),

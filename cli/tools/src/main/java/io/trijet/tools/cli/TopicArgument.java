@@ -28,7 +28,7 @@ final class TopicArgument {
     /// Fails unless one valid name was given.
     String name() throws Failure {
         if (argument.isPresent() == option.isPresent())
-            throw new Failure(ExitCode.USAGE, "name one topic", "as an argument or with --topic");
+            throw new Failure(ExitCode.USAGE, "specify exactly one topic", "as an argument or with --topic");
         var name = argument.or(() -> option).orElseThrow();
         var fault = NameRules.topicFault(name, Limits.DEFAULT);
         if (fault.isPresent()) throw new Failure(ExitCode.USAGE, fault.get(), "");

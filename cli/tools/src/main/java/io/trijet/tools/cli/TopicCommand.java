@@ -29,22 +29,22 @@ import picocli.CommandLine.Parameters;
         name = "topic",
         header = "List and change topics",
         subcommands = DescribeTopicCommand.class,
-        description = "Looks at and changes topics.")
+        description = "Lists and changes topics.")
 public final class TopicCommand {
     private static final String TOPIC = "TOPIC";
     private static final String QUEUES =
-            "queues on each broker name; if there are fewer than before, the others stay readable (default: 8, or what it has)";
+            "the number of queues on each broker name; if it is reduced, the other queues stay" + " readable (default: 8, or the current number)";
     private static final int NEW_QUEUES = 8;
     private static final String RETENTION =
-            "how long its messages are kept, as 12h or 30d; default: as long as the nodes keep their log";
+            "how long its messages are retained, such as 12h or 30d; default: the retention of the" + " nodes' log";
     private static final String SIZE =
-            "how much room its messages may take on each broker name, as 10GiB, the oldest go first; default: any";
+            "the space that its messages may use on each broker name, such as 10GiB; the oldest are" + " deleted first; default: unlimited";
     private static final String EVERYWHERE = "also create an existing topic on the broker names that lack it";
 
-    @Command(description = "All topics with their queues.")
+    @Command(description = "Lists all topics with their queues.")
     int list(
             @Mixin BrokerContext context,
-            @Option(names = "--all", description = "system, retry and dead-letter topics too") boolean all)
+            @Option(names = "--all", description = "include system, retry and dead-letter topics") boolean all)
             throws Failure {
         var admin = context.admin();
         var system = admin.systemTopics();
@@ -58,7 +58,7 @@ public final class TopicCommand {
         context.output.print(rows, () -> {
             var table = TopicListing.table(rows, byBroker.size());
             int hidden = topics.size() - rows.size();
-            return hidden == 0 ? table.toString() : table + "and " + hidden + " of the system: --all shows them\n";
+            return hidden == 0 ? table.toString() : table + "and " + hidden + " system topics: --all shows them\n";
         });
         return ExitCode.DONE;
     }
@@ -84,13 +84,13 @@ public final class TopicCommand {
         @Option(
                 names = "--broker-name",
                 paramLabel = "NAME",
-                description = "create or change it on this broker name alone")
+                description = "create or change it on this broker name only")
         private Optional<String> broker = Optional.empty();
 
         @Option(
                 names = "--type",
                 paramLabel = "TYPE",
-                description = "what version 5 clients may send: ${COMPLETION-CANDIDATES} (default: all but priorities)")
+                description = "the message type that version 5 clients may send: ${COMPLETION-CANDIDATES} (default:" + " all except priorities)")
         private Optional<Type> type = Optional.empty();
 
         enum Type {
@@ -131,7 +131,7 @@ public final class TopicCommand {
             if (all.contains(broker.get()) && !isEverywhere) return Set.of(broker.get());
             throw new Failure(
                     ExitCode.USAGE,
-                    "--broker-name is one of " + all + ", without --all-broker-names",
+                    "--broker-name must be one of " + all + ", and cannot be combined with --all-broker-names",
                     "trijet broker list shows them");
         }
 
@@ -185,7 +185,7 @@ public final class TopicCommand {
     int delete(
             @Mixin BrokerContext context,
             @Parameters(paramLabel = TOPIC) String topic,
-            @Option(names = "--if-exists", description = "a topic that does not exist is no error") boolean mayLack,
+            @Option(names = "--if-exists", description = "do not fail if the topic does not exist") boolean mayLack,
             @Mixin Confirmation confirmation)
             throws Failure {
         var cluster = context.admin();
@@ -197,7 +197,7 @@ public final class TopicCommand {
         }
         confirmation.ask(TopicChange.warnings(List.of(change), cluster), context.output::tell);
         cluster.deleteTopic(topic);
-        return context.done(new Deletion(topic, true), "topic " + topic + " is deleted");
+        return context.done(new Deletion(topic, true), "topic " + topic + " deleted");
     }
 
     /// The result of `delete`.
@@ -206,7 +206,7 @@ public final class TopicCommand {
     /// One queue, as it is shown.
     record QueueRow(String group, int queue, long min, long max, long messages, long lastUpdate) {}
 
-    @Command(description = "How far each queue of a topic reaches.")
+    @Command(description = "Shows the offset range of each queue of a topic.")
     int status(@Mixin BrokerContext context, @Parameters(paramLabel = TOPIC) String topic) throws Failure {
         var rows = context.admin().topicStats(topic).entrySet().stream()
                 .map(entry -> new QueueRow(

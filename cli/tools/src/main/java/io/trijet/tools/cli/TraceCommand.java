@@ -24,15 +24,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet message trace`: follows a message from its producer to the replicas and consumers.
+/// `trijet message trace`: traces a message from its producer to the replicas and consumers.
 ///
-/// All of it is asked when somebody wants to know: nodes note nothing for it.
+/// Everything is queried on demand: nodes record nothing for it.
 @Command(
         name = "trace",
         description = {
-            "Follows a message by the id or key that its producer knows.",
-            "Shows which nodes have it, whether it is safe, and which consumer groups got it. A message that"
-                    + " was sent twice is shown twice. Exit code 1: it is not there."
+            "Traces a message by the id or key that its producer knows.",
+            "Shows which nodes have it, whether it is safe, and which consumer groups received it. A" + " message that was sent twice is shown twice. Exit code 1: not found."
         })
 final class TraceCommand implements Callable<Integer> {
 
@@ -47,7 +46,7 @@ final class TraceCommand implements Callable<Integer> {
 
     /// The message that is meant.
     static final class Which {
-        @Option(names = "--id", description = "its id: the unique key (msgId) or its place (offsetMsgId)")
+        @Option(names = "--id", description = "the message id: its unique key (msgId) or its position (offsetMsgId)")
         private Optional<String> id = Optional.empty();
 
         @Option(names = "--key", description = "one of its keys; several messages may have it")
@@ -75,7 +74,7 @@ final class TraceCommand implements Callable<Integer> {
             if (answers.isEmpty() && account.isPresent()) answers = Optional.of(node.http());
         }
         var url = answers.orElseThrow(
-                () -> new Failure(ExitCode.UNREACHABLE, "no node answers", "trijet status shows why"));
+                () -> new Failure(ExitCode.UNREACHABLE, "no node is responding", "trijet status shows why"));
         var traces = new ArrayList<MessageTrace>();
         try (var node = new ConsoleClient(new HttpApi(url))) {
             var text = which.id.or(() -> which.key).orElse("");

@@ -10,7 +10,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /// Converters for options with a time or a size, in the grammar of the configuration file (`Units`).
 ///
-/// An option that has always taken a bare number keeps that number's unit. Others need the unit.
+/// An option that accepts a bare number for compatibility keeps that number's unit. Other options require a unit.
 final class UnitOptions {
     private UnitOptions() {}
 

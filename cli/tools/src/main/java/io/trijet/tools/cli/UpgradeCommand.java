@@ -14,25 +14,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet upgrade`: how far an upgrade has come, and its end.
+/// `trijet upgrade`: shows the progress of an upgrade, and finishes it.
 @Command(
         name = "upgrade",
         header = "Show the nodes' versions; finish an upgrade",
         description = {
-            "Shows which node has which version. Exit code 0: nothing is left to do, 1: the upgrade is not"
-                    + " finished.",
-            "With --finish the cluster begins to use what only the new version knows. Until then it can go"
-                    + " back to the version before, node by node; afterwards nodes of that version are rejected."
+            "Shows the version of each node. Exit code 0: nothing is left to do, 1: the upgrade is" + " not finished.",
+            "With --finish the cluster starts using the features that only the new version supports." + " Until then it can be rolled back to the previous version, node by node; afterwards" + " nodes of that version are rejected."
         })
 public final class UpgradeCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    /// That of versions that do not tell it.
+    /// The level of versions that do not report one.
     private static final int FIRST_LEVEL = 1;
 
     @Mixin
     private NodesContext context = new NodesContext();
 
-    @Option(names = "--finish", description = "ends the upgrade, once every node has the new version")
+    @Option(names = "--finish", description = "finish the upgrade, once every node has the new version")
     private boolean finish;
 
     /// Progress of an upgrade. `featureLevel` is the cluster's. A node that does not answer has an empty version.
@@ -52,7 +50,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     private static void finish(Nodes nodes) throws Failure, InterruptedException {
         try (var node = nodes.toLeader(NodeAccount::newestFeatureLevel)
                 .orElseThrow(() -> new Failure(
-                        ExitCode.TRY_AGAIN, "no node that answers has the new version", "upgrade the nodes first"))) {
+                        ExitCode.TRY_AGAIN, "no responding node has the new version", "upgrade the nodes first"))) {
             node.post("/v1/upgrade/finish", Map.of(), PATIENCE);
         }
     }
@@ -77,7 +75,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     private static String toText(Progress progress) {
         var table = CommandContext.table(
                 progress.nodes(),
-                List.of("NODE", "VERSION", "KNOWS FEATURE LEVEL"),
+                List.of("NODE", "VERSION", "SUPPORTED FEATURE LEVEL"),
                 (lines, node) -> lines.row(
                         node.node(),
                         node.version().isEmpty() ? "no answer" : node.version(),
@@ -85,6 +83,6 @@ public final class UpgradeCommand implements Callable<Integer> {
         return table + "the cluster has feature level " + progress.featureLevel()
                 + (progress.finished()
                         ? ": nothing is left to do\n"
-                        : ": run 'trijet upgrade --finish' once every node knows a higher one\n");
+                        : ": run 'trijet upgrade --finish' once every node supports a higher one\n");
     }
 }

@@ -22,16 +22,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `trijet user list|create|secret|rotate|roles|enable|disable|delete|recover`. Secrets are made here or read from a
-/// file:
-/// other users of the machine can read a command line.
+/// `trijet user list|create|secret|rotate|roles|enable|disable|delete|recover`. Secrets are generated here or read from
+/// a file, because other users of the machine can read a command line.
 @Command(
         name = "user",
         header = "List and change users",
         subcommands = RotateCommand.class,
         description = {
-            "Looks at and changes the cluster's users.",
-            "TRIJET_CREDENTIALS names the file with the user as whom this is done."
+            "Lists and changes the cluster's users.",
+            "TRIJET_CREDENTIALS names the file with the credentials that the command uses."
         })
 public final class UserCommand {
     private static final String USER = "USER";
@@ -69,17 +68,16 @@ public final class UserCommand {
         @Option(
                 names = "--secret-file",
                 paramLabel = "FILE",
-                description = "use the text of this file as the secret, instead of making one")
+                description = "use the contents of this file as the secret, instead of generating one")
         private Optional<Path> file = Optional.empty();
 
         @Option(
                 names = "--save",
                 paramLabel = "FILE",
-                description = "write access key and secret to this file, which only you may read, once the cluster has"
-                        + " them (default: print them)")
+                description = "write the access key and secret to this file, readable only by you, once the cluster" + " has them (default: print them)")
         private Optional<Path> save = Optional.empty();
 
-        /// Lets `change` give the user a secret, and tells it where it was asked for.
+        /// Lets `change` give the user a secret, and then prints or saves the secret as requested.
         int give(CommandContext context, String user, Change change) throws Failure, InterruptedException {
             var value = value();
             if (save.isEmpty()) {
@@ -89,7 +87,7 @@ public final class UserCommand {
             CredentialsFile.write(save.get(), new Credentials(user, value)).keepAfter(() -> change.make(value));
             return context.done(
                     Map.of("accessKey", user, "file", save.get().toString()),
-                    "user " + user + " has the secret in " + save.get());
+                    "the secret of user " + user + " is in " + save.get());
         }
 
         private String value() throws Failure {
@@ -116,7 +114,7 @@ public final class UserCommand {
                     lines,
                     file.isEmpty()
                             ? "accessKey: " + user + "\nsecretKey: " + value
-                            : "user " + user + " has the secret in " + file.get());
+                            : "the secret of user " + user + " is in " + file.get());
         }
     }
 
@@ -132,9 +130,8 @@ public final class UserCommand {
 
     @Command(
             description = {
-                "All users, with their roles.",
-                "For a user with two secrets it shows when each was last used, to about a minute, and until when"
-                        + " the old one is valid."
+                "Lists all users with their roles.",
+                "For a user with two secrets it shows when each was last used, accurate to about a" + " minute, and until when the old one is valid."
             })
     int list(@Mixin BrokerContext context) throws Failure {
         var rows = context.users().accounts().stream().map(Row::of).toList();
@@ -146,8 +143,8 @@ public final class UserCommand {
                         "STATUS",
                         "ROLES",
                         "NEW SECRET USED",
-                        "FORMER ONE USED",
-                        "FORMER ONE VALID UNTIL"),
+                        "OLD SECRET USED",
+                        "OLD SECRET VALID UNTIL"),
                 (table, row) -> table.row(
                         row.user(),
                         row.type(),
@@ -158,12 +155,12 @@ public final class UserCommand {
                         row.formerSecretUntil()));
     }
 
-    @Command(description = "Makes a user, and prints its access key and secret as clients want them in a file.")
+    @Command(description = "Creates a user, and prints its access key and secret in the format of a client's" + " credentials file.")
     int create(
             @Mixin BrokerContext context,
             @Mixin NewSecret secret,
             @Parameters(paramLabel = USER) String user,
-            @Option(names = "--super", description = "may do everything") boolean isSuper)
+            @Option(names = "--super", description = "create a super user, which has all permissions") boolean isSuper)
             throws Failure, InterruptedException {
         return secret.give(
                 context,
@@ -172,7 +169,7 @@ public final class UserCommand {
                         .create(new UserInfo(user, Optional.of(value), Optional.of(isSuper), Optional.of(true))));
     }
 
-    @Command(description = "Gives a user another secret. The one before is void at once.")
+    @Command(description = "Gives a user a new secret. The old one is revoked at once.")
     int secret(@Mixin BrokerContext context, @Mixin NewSecret secret, @Parameters(paramLabel = USER) String user)
             throws Failure, InterruptedException {
         return secret.give(
@@ -184,54 +181,50 @@ public final class UserCommand {
 
     @Command(
             description = {
-                "Makes USER a super user with a new secret, if no super user can sign in any more.",
-                "Runs on the machine of any node, as the user of the node or as root: it needs the data directory"
-                        + " that -c names, and no secret. A node that is stopped does it when it starts. The node's log and"
-                        + " audit record it."
+                "Makes USER a super user with a new secret, for when no super user can log in any more.",
+                "Run it on the machine of any node, as the node's user or as root: it needs the data" + " directory that -c names, and no secret. A stopped node applies the change when it" + " starts. The node's log and audit log record it."
             })
     int recover(@Mixin BrokerContext context, @Mixin NewSecret secret, @Parameters(paramLabel = USER) String user)
             throws Failure, InterruptedException {
         var data = context.cluster()
                 .ownFile()
                 .orElseThrow(() -> new Failure(
-                        ExitCode.USAGE, "it is not known where the node's data directory is", "-c FILE names its file"))
+                        ExitCode.USAGE, "the location of the node's data directory is unknown", "specify the node's configuration file with -c FILE"))
                 .data();
         return secret.give(context, user, value -> {
             if (!new SuperUserRequest(data).make(new Credentials(user, value)))
                 context.output.tell(
-                        "the node has not done it yet: it does as soon as it runs and its cluster has a leader;"
-                                + " until then deleting " + data.resolve(SuperUserFile.NAME) + " takes it back");
+                        "the node has not applied the request yet: it will as soon as it is running and its" + " cluster has a leader; until then, deleting " + data.resolve(SuperUserFile.NAME) + " cancels it");
         });
     }
 
     @Command(
             description = {
-                "Gives a user these roles, and no others.",
+                "Replaces a user's roles with these.",
                 "Example: trijet user roles ann developers readers",
-                "It may do what any of them may, besides its own policies. 'trijet acl allow Role:developers ...'"
-                        + " creates a role."
+                "The user has the permissions of all its roles, in addition to its own policies. 'trijet" + " acl allow Role:developers ...' creates a role."
             })
     int roles(
             @Mixin BrokerContext context,
             @Parameters(index = "0", paramLabel = USER) String user,
             @Parameters(index = "1..*", paramLabel = "ROLE") List<String> roles,
-            @Option(names = "--none", description = "take all roles away") boolean isNone)
+            @Option(names = "--none", description = "remove all roles") boolean isNone)
             throws Failure {
         var wanted = Optional.ofNullable(roles).orElse(List.of());
         if (wanted.isEmpty() != isNone)
             throw new Failure(
-                    ExitCode.USAGE, "name the user's roles, or --none", "trijet user list shows which it has");
+                    ExitCode.USAGE, "specify the user's roles, or --none", "trijet user list shows its current roles");
         context.users().giveRoles(user, wanted);
         return isNow(context, user, wanted.isEmpty() ? "without roles" : "in " + String.join(", ", wanted));
     }
 
-    @Command(description = "Lets a disabled user in again.")
+    @Command(description = "Enables a disabled user.")
     int enable(@Mixin BrokerContext context, @Parameters(paramLabel = USER) String user) throws Failure {
         context.users().update(new UserInfo(user, Optional.empty(), Optional.empty(), Optional.of(true)));
         return isNow(context, user, "enabled");
     }
 
-    @Command(description = "Refuses a user from now on.")
+    @Command(description = "Disables a user: its requests are rejected from now on.")
     int disable(@Mixin BrokerContext context, @Parameters(paramLabel = USER) String user) throws Failure {
         context.users().update(new UserInfo(user, Optional.empty(), Optional.empty(), Optional.of(false)));
         return isNow(context, user, "disabled");
@@ -241,7 +234,7 @@ public final class UserCommand {
     int delete(
             @Mixin BrokerContext context,
             @Parameters(paramLabel = USER) String user,
-            @Option(names = "--if-exists", description = "a user that does not exist is no error") boolean mayLack)
+            @Option(names = "--if-exists", description = "do not fail if the user does not exist") boolean mayLack)
             throws Failure {
         if (!mayLack && KnownNames.lacksUser(context.users(), user))
             throw new Failure(ExitCode.NO, "user " + user + " does not exist", "trijet user list");

@@ -11,11 +11,11 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// `trijet verify`: the lab reads everything back. Exit code 1 if something is lost or replicas differ.
+/// `trijet verify`: has the lab read back every message. Exit code 1 if any is lost or replicas differ.
 @Command(
         name = "verify",
         header = "Compare every acknowledged message with every replica",
-        description = "Compares every acknowledged message with every live replica. Exit code 0: all there, 1: not.")
+        description = "Compares every acknowledged message with every live replica. Exit code 0: all are" + " present, 1: some are lost or replicas differ.")
 public final class VerifyCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofMinutes(30);
 

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Common part of the commands that change which nodes a cluster has: says what will be, asks for it, and follows
-/// it until it is so for every broker name. Who is to go leaves once nobody needs its vote.
+/// The common part of the commands that change a cluster's membership. Prints the outcome to expect, requests the
+/// change, and waits until it has completed for every shard. A removed node leaves once its vote is no longer needed.
 final class VoterWish {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final long LOOK_MILLIS = 500;
@@ -27,12 +27,12 @@ final class VoterWish {
     @Mixin
     private NodesContext context = new NodesContext();
 
-    @Option(names = "--dry-run", description = "says which nodes would vote, or why not, and changes nothing")
+    @Option(names = "--dry-run", description = "show the resulting voters, or why the change is rejected, without changing anything")
     private boolean isDry;
 
     @Option(
             names = "--cancel",
-            description = "takes the same command back while it is under way, or what was added afterwards")
+            description = "cancel the same command while it is in progress, or revert an addition afterwards")
     private boolean isCancelled;
 
     @Option(
@@ -40,8 +40,7 @@ final class VoterWish {
             paramLabel = "TIME",
             defaultValue = "35s",
             converter = UnitOptions.TimeOrSeconds.class,
-            description = "how long nodes that leave forward requests of clients with old routes (default:"
-                    + " ${DEFAULT-VALUE})")
+            description = "how long leaving nodes keep forwarding the requests of clients with old routes" + " (default: ${DEFAULT-VALUE})")
     private Duration linger = Duration.ofSeconds(35);
 
     /// `changed` is false after a dry run.
@@ -50,15 +49,15 @@ final class VoterWish {
     /// From now on each broker name but the first is kept on so many nodes; 0: on all.
     int keep(int copies) throws Failure, InterruptedException {
         if (isCancelled)
-            throw new Failure(ExitCode.USAGE, "--cancel does not go with copies", "give the number that was before");
+            throw new Failure(ExitCode.USAGE, "--cancel cannot be used with copies", "set the previous replication factor instead");
         try (var api = leader()) {
             var before = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
             api.post("/v1/voters", Map.of("nodes", before.wanted(), "copies", copies, "dryRun", isDry), PATIENCE);
             if (isDry)
                 return context.done(
-                        new Outcome(false, before.wanted()), "each broker name would be kept on " + nodes(copies));
+                        new Outcome(false, before.wanted()), "each broker name would be replicated on " + nodes(copies));
             follow(api, before.wanted(), List.of(), List.of());
-            var kept = new StringBuilder("each broker name is kept on " + nodes(copies));
+            var kept = new StringBuilder("each broker name is replicated on " + nodes(copies));
             for (var group :
                     api.get("/v1/voters", ClusterVoters.class, PATIENCE).groups())
                 kept.append("\ngroup ").append(group.group()).append(": ").append(text(group.voters()));
@@ -68,13 +67,13 @@ final class VoterWish {
 
     /// These nodes are in these racks.
     int place(Map<String, String> racks) throws Failure, InterruptedException {
-        if (isCancelled) throw new Failure(ExitCode.USAGE, "--cancel does not go with racks", "give those of before");
+        if (isCancelled) throw new Failure(ExitCode.USAGE, "--cancel cannot be used with racks", "set the previous racks instead");
         try (var api = leader()) {
             var before = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
             requireThere(before, racks.keySet());
             api.post("/v1/voters", Map.of("nodes", before.wanted(), "racks", racks, "dryRun", isDry), PATIENCE);
             if (!isDry) follow(api, before.wanted(), List.of(), List.of());
-            var told = new StringBuilder(isDry ? "these are the racks as they are:" : "these are the racks:");
+            var told = new StringBuilder(isDry ? "current racks:" : "racks:");
             for (var place :
                     api.get("/v1/voters", ClusterVoters.class, PATIENCE).racks())
                 told.append("\n").append(place.node()).append(": ").append(place.rack());
@@ -83,18 +82,18 @@ final class VoterWish {
     }
 
     private static String nodes(int copies) {
-        return copies == 0 ? "all nodes" : copies + " nodes, and the first on all";
+        return copies == 0 ? "all nodes" : copies + " nodes, and the first broker name on all";
     }
 
     private HttpApi leader() throws Failure, InterruptedException {
         return context.nodes()
                 .toLeader(account -> 2)
                 .orElseThrow(
-                        () -> new Failure(ExitCode.UNREACHABLE, "no node answers", "name the cluster with --cluster"));
+                        () -> new Failure(ExitCode.UNREACHABLE, "no node is responding", "specify the cluster with --cluster"));
     }
 
-    /// The nodes `coming` belong to the cluster from now on and vote, those in `going` do no more. `copies` as in
-    /// `keep`, if the operator chose.
+    /// The nodes in `coming` become members and voters, and those in `going` are removed. `copies` is as in `keep`,
+    /// if the operator specified it.
     int change(Collection<String> coming, Collection<String> going, OptionalInt copies)
             throws Failure, InterruptedException {
         var nodes = new ArrayList<NewNode>();
@@ -120,16 +119,16 @@ final class VoterWish {
                     Map.of("nodes", voters, "coming", addresses, "leaving", going, "copies", copies, "dryRun", isDry);
             var outlook = standing(voters, copies) + (coming.size() > going.size() ? sharing(voters, copies) : "");
             api.post("/v1/voters", wish, PATIENCE);
-            if (isDry) return context.done(new Outcome(false, voters), "these would vote: " + text(voters) + outlook);
+            if (isDry) return context.done(new Outcome(false, voters), "voters would be: " + text(voters) + outlook);
             follow(api, voters, coming, going);
             if (!going.isEmpty()) dismiss(api, going);
-            var left = going.isEmpty() ? "" : "\n" + text(going) + " left the cluster: stop it for good";
-            return context.done(new Outcome(true, voters), "these vote now: " + text(voters) + outlook + left);
+            var left = going.isEmpty() ? "" : "\n" + text(going) + " left the cluster: shut it down permanently";
+            return context.done(new Outcome(true, voters), "voters: " + text(voters) + outlook + left);
         }
     }
 
-    /// A cluster that grows beyond three nodes stays at three copies. One that has more already was meant to stand more
-    /// failures.
+    /// A cluster that grows beyond three nodes keeps a replication factor of three. One that already has more
+    /// replicas was meant to tolerate more failures.
     private static int usualCopies(ClusterVoters before, int voters) {
         boolean outgrows = before.wanted().size() <= USUAL_COPIES && voters > USUAL_COPIES;
         return before.copies() == 0 && outgrows ? USUAL_COPIES : before.copies();
@@ -137,9 +136,7 @@ final class VoterWish {
 
     private static String sharing(List<String> voters, int copies) {
         if (copies == 0 || copies >= voters.size()) return "";
-        return "\neach broker name is kept on " + nodes(copies) + " (trijet node copies)"
-                + "\nunless add-broker-names-after is 0s the cluster gets a broker name for each node: let clients"
-                + " through to their ports, each 100 above the one before (group-ports)";
+        return "\neach broker name is replicated on " + nodes(copies) + " (trijet node copies)\nunless add-broker-names-after is 0s, the cluster gets one broker" + " name per node: open their ports to clients, each 100 above the previous one" + " (group-ports)";
     }
 
     /// A node that has left forwards nothing, and clients ask for routes every 30 s.
@@ -157,22 +154,22 @@ final class VoterWish {
             if (!known.members().contains(one.name()) && one.address().isEmpty())
                 throw new Failure(
                         ExitCode.USAGE,
-                        "there is no node '" + one.name() + "' yet, only " + text(known.members()),
-                        "say where the other members reach it, for example " + one.name() + "@10.0.0.4:10912");
+                        "node '" + one.name() + "' is not in the cluster yet; the cluster has " + text(known.members()),
+                        "specify the address at which the other members reach it, for example " + one.name() + "@10.0.0.4:10912");
     }
 
     private static void requireThere(ClusterVoters known, Collection<String> removed) throws Failure {
         for (var one : removed)
             if (!known.members().contains(one))
                 throw new Failure(
-                        ExitCode.USAGE, "there is no node '" + one + "'", "there are " + text(known.members()));
+                        ExitCode.USAGE, "node '" + one + "' does not exist", "there are " + text(known.members()));
     }
 
     /// Each group changes by itself: who stops looking stops nothing.
     private void follow(HttpApi api, List<String> voters, Collection<String> coming, Collection<String> going)
             throws Failure, InterruptedException {
         var told = "";
-        var wayBack = coming.isEmpty() && going.isEmpty() ? "" : "; --cancel takes this back";
+        var wayBack = coming.isEmpty() && going.isEmpty() ? "" : "; --cancel reverts the change";
         boolean isWarned = false;
         while (true) {
             var now = api.get("/v1/voters", ClusterVoters.class, PATIENCE);
@@ -182,18 +179,16 @@ final class VoterWish {
             if (isTakenBack)
                 throw new Failure(
                         ExitCode.REFUSED,
-                        "somebody else wants " + text(now.wanted()) + " to vote now",
-                        "look at trijet status");
+                        "another request has changed the target voters to " + text(now.wanted()),
+                        "check trijet status");
             if (now.areAllSettled()) return;
-            var progress = missing(api, coming) + "waiting until these vote: "
-                    + now.groups().stream()
+            var progress = missing(api, coming) + "waiting for these voters: " + now.groups().stream()
                             .filter(group -> !group.hasWantedVoters())
                             .map(group -> group.group() + ": " + text(group.wanted()))
-                            .collect(Collectors.joining("; "))
-                    + "; it goes on without this command ...";
+                            .collect(Collectors.joining("; ")) + "; the change continues even if this command is stopped ...";
             if (!progress.equals(told)) context.output.tell(progress);
             told = progress;
-            // Their figures change while the copy goes on.
+            // Their numbers change while replicas catch up.
             if (!isWarned) for (var why : now.warnings()) context.output.tell(why + wayBack);
             isWarned = !now.warnings().isEmpty();
             Thread.sleep(LOOK_MILLIS);
@@ -203,7 +198,7 @@ final class VoterWish {
     /// New nodes without a connection, which an operator may have forgotten to start.
     private static String missing(HttpApi api, Collection<String> coming) throws Failure, InterruptedException {
         var silent = silent(api, coming);
-        return silent.isEmpty() ? "" : text(silent) + " cannot be reached yet: is it started? ";
+        return silent.isEmpty() ? "" : text(silent) + " is not reachable yet: has it been started? ";
     }
 
     private static Set<String> silent(HttpApi api, Collection<String> nodes) throws Failure, InterruptedException {
@@ -214,7 +209,7 @@ final class VoterWish {
         return silent;
     }
 
-    /// `copies`: how many keep each broker name; 0 if all do.
+    /// `copies` is the replication factor; 0 if all nodes hold a replica.
     private static String standing(List<String> voters, int copies) {
         int each = copies == 0 ? voters.size() : Math.min(copies, voters.size());
         int failures = (each - 1) / 2;

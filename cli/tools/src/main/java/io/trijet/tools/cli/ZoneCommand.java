@@ -13,12 +13,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `trijet zone`: relaxes and enforces `ack-zones = 2` on every node that answers.
+/// `trijet zone`: relaxes and enforces `ack-zones = 2` on every node that responds.
 @Command(
         name = "zone",
-        header = "Go on with one zone while the other is dark, and go back to two",
+        header = "Acknowledge in one zone while the other is down, and return to two",
         description =
-                "For clusters with ack-zones = 2. Each node keeps its own switch, so repeat the command for nodes that were down.")
+                "For clusters with ack-zones = 2. Each node stores this setting separately, so repeat" + " the command for nodes that were down.")
 public final class ZoneCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(35);
 
@@ -36,8 +36,8 @@ public final class ZoneCommand {
 
     @Command(
             description = {
-                "Lets leaders acknowledge messages that only their own zone has. If that zone is lost too, so are they.",
-                "Exit code 0: every node that answers is relaxed."
+                "Lets leaders acknowledge messages that only their own zone has. If that zone is also" + " lost, these messages are lost.",
+                "Exit code 0: every node that responds is relaxed."
             })
     int relax(@Mixin NodesContext context) throws Failure, InterruptedException {
         var answers = context.nodes().answers();
@@ -53,12 +53,12 @@ public final class ZoneCommand {
 
     @Command(
             description = {
-                "Has leaders wait for two zones again. Refused while a broker name has no replicas in sync in two zones.",
+                "Makes leaders wait for two zones again. Rejected while any broker name lacks in-sync" + " replicas in two zones.",
                 "Exit code 0: every node enforces it; 1: some may still be relaxed."
             })
     int enforce(
             @Mixin NodesContext context,
-            @Option(names = "--force", description = "also if sends then fail") boolean force)
+            @Option(names = "--force", description = "even if sends will then fail") boolean force)
             throws Failure, InterruptedException {
         var answers = context.nodes().answers();
         var status = ClusterStatus.of("", answers);
@@ -67,9 +67,9 @@ public final class ZoneCommand {
             throw new Failure(
                     ExitCode.TRY_AGAIN,
                     "sends to " + String.join(", ", lacking) + " would fail: no second zone is in sync",
-                    "wait until trijet status shows that, or add --force");
+                    "wait until trijet status shows a second zone in sync, or add --force");
         var outcome = change(answers, false);
-        status.unasked().forEach(node -> outcome.missed.put(node, "it was not found: name all nodes with --node-urls"));
+        status.unasked().forEach(node -> outcome.missed.put(node, "it was not found: list all nodes with --node-urls"));
         context.done(outcome, outcome.toText());
         return outcome.missed.isEmpty() ? ExitCode.DONE : ExitCode.NO;
     }
@@ -81,7 +81,7 @@ public final class ZoneCommand {
         for (var answer : answers) {
             var node = answer.node();
             if (answer.replication().isEmpty()) {
-                outcome.missed.put(node.node(), "it does not answer");
+                outcome.missed.put(node.node(), "it is not responding");
                 continue;
             }
             try (var api = new HttpApi(node.http())) {
@@ -94,6 +94,6 @@ public final class ZoneCommand {
         }
         if (!outcome.changed.isEmpty()) return outcome;
         throw refusal.orElseGet(
-                () -> new Failure(ExitCode.UNREACHABLE, "no node answers", "trijet status shows which are asked"));
+                () -> new Failure(ExitCode.UNREACHABLE, "no node is responding", "trijet status shows which nodes are queried"));
     }
 }

@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Which zones may go dark now (mode raft). Pure.
+/// The zone failures that the cluster can currently tolerate (mode raft). Pure.
 ///
-/// `ofNodes` are the zones as far as any node knows them. Without a zone of `mustNotFail` its broker names would have
-/// no majority; without one of `stopsSends` they would have no second zone, which `ack-zones = 2` needs. `inOneZone`
-/// are the broker names that are not known to be in sync in two zones. Nothing is said of zones unless all is known.
+/// `ofNodes` are the nodes' zones, as far as any node knows them. Losing a zone in `mustNotFail` leaves its broker
+/// names without a majority; losing one in `stopsSends` leaves them without the second zone that `ack-zones = 2` needs.
+/// `inOneZone` are the broker names that are not known to be in sync in two zones. Nothing is reported about zones
+/// unless everything is known.
 record ZoneTolerance(
         Map<String, String> ofNodes,
         List<String> mayFail,
@@ -73,11 +74,11 @@ record ZoneTolerance(
     /// Sentences for people.
     List<String> toText() {
         if (!mayFail.isEmpty() && mustNotFail.isEmpty() && stopsSends.isEmpty())
-            return List.of("any one zone may fail now");
+            return List.of("the cluster can tolerate the failure of any one zone");
         var text = new ArrayList<String>();
-        mayFail.forEach(zone -> text.add("zone " + zone + " may fail now"));
+        mayFail.forEach(zone -> text.add("the cluster can tolerate the failure of zone " + zone));
         mustNotFail.forEach((zone, names) ->
-                text.add("zone " + zone + " must not fail now: " + String.join(", ", names) + " would stop"));
+                text.add("zone " + zone + " must not fail now: " + String.join(", ", names) + " would become unavailable"));
         stopsSends.forEach((zone, names) -> text.add(
                 "without zone " + zone + ", sends to " + String.join(", ", names) + " fail until 'trijet zone relax'"));
         return text;

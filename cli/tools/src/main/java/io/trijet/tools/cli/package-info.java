@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The commands, one class each. Start with `CommandLineProgram` and `Output`: results go to standard output,
-/// as a table for people or as JSON for programs; what happens meanwhile goes to standard error.
-/// What cannot be done is a `Failure`: exit code, sentence, hint.
+/// The commands, one class each. Start with `CommandLineProgram` and `Output`: results go to standard output, as a
+/// table or as JSON, and progress goes to standard error. An error is a `Failure`, with an exit code, a message and a
+/// hint.
 @NullMarked
 package io.trijet.tools.cli;
 

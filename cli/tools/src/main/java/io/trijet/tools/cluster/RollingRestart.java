@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Restarts a `raft` cluster one node at a time, so that a majority serves all the time: the node hands over what
-/// it leads and waits until clients have learned it from their routes, and the next one waits until everyone has
+/// Restarts a `raft` cluster one node at a time, so that a majority is always serving. Each node transfers its
+/// leadership and waits until clients have learned that from their routes; the next one waits until all nodes have
 /// caught up.
 ///
-/// Ends at the first thing that does not work, with all other nodes untouched.
+/// Stops at the first failure, leaving all other nodes untouched.
 public record RollingRestart<E extends Exception>(RollingRestart.Nodes<E> nodes, Consumer<String> progress) {
     private static final Duration SETTLES_WITHIN = Duration.ofSeconds(60);
     /// The official client polls its routes every 30 s.
@@ -27,8 +27,8 @@ public record RollingRestart<E extends Exception>(RollingRestart.Nodes<E> nodes,
         /// What the node says of its groups (`GET /v1/replication`); empty if it does not answer.
         Optional<NodeAccount> replication(String node) throws InterruptedException;
 
-        /// Lets the node hand over what it leads, then wait until clients have turned to others, `linger` at most,
-        /// and then take nothing new.
+        /// Has the node transfer its leadership, wait at most `linger` for clients to move to other nodes, and
+        /// then stop accepting requests.
         void drain(String node, Duration linger) throws E, InterruptedException;
 
         /// Lets the node leave by itself.
@@ -48,8 +48,7 @@ public record RollingRestart<E extends Exception>(RollingRestart.Nodes<E> nodes,
     }
 
     private void restart(String node) throws E, InterruptedException {
-        progress.accept(node + ": leads nothing any more, and waits for clients to learn that, " + LINGER.toSeconds()
-                + " s at most");
+        progress.accept(node + ": transferring leadership, and waiting at most " + LINGER.toSeconds() + " s for clients to move");
         nodes.drain(node, LINGER);
         progress.accept(node + ": stopping");
         nodes.stop(node);

@@ -5,12 +5,12 @@ import io.trijet.api.answer.NodeAccount;
 import io.trijet.api.answer.NodeAccount.GroupAccount;
 import java.util.List;
 
-/// Decides whether a cluster is at rest, from what all its nodes say of their broker names. Pure.
+/// Decides from all nodes' reports on their shards whether a cluster is stable. Pure.
 public final class SettledRule {
     private SettledRule() {}
 
-    /// True if every group has one leader, known to all, everyone is in sync with it, and no node refuses clients,
-    /// as one does for a moment after it has found a majority again.
+    /// True if every shard has one leader that all nodes know, all replicas are in sync, and no node rejects
+    /// clients, as one does briefly after it has regained a majority.
     public static boolean isSettled(List<NodeAccount> accounts) {
         return !accounts.isEmpty()
                 && !accounts.getFirst().groups().isEmpty()

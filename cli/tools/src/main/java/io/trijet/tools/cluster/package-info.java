@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Clusters as an operator sees them: `SettledRule` (whether all nodes are at rest) and `RollingRestart`. Knows no
-/// command line and opens no connection: its callers ask the nodes.
+/// Cluster-wide operations: `SettledRule` (whether all nodes are stable and in sync) and `RollingRestart`. Independent
+/// of the command line, and opens no connections: its callers query the nodes.
 @NullMarked
 package io.trijet.tools.cluster;
 

@@ -3,7 +3,7 @@ package io.trijet.tools.exit;
 
 import java.util.function.Supplier;
 
-/// Failure of a command: an exit code, a sentence, and what to do about it.
+/// The failure of a command: an exit code, a message, and a hint on what to do.
 public class Failure extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -22,7 +22,8 @@ public class Failure extends Exception {
         this.hint = hint;
     }
 
-    /// What `typed` makes of a command line. What it has to say against it is told to the person who typed it.
+    /// Returns what `typed` parses from the command line. If it rejects the input, its message is reported as a
+    /// usage error.
     public static <T> T checked(Supplier<T> typed, String hint) throws Failure {
         try {
             return typed.get();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// The end of a command: `ExitCode` for the shell, `Failure` for people. Imports no other package.
+/// The outcome of a command: `ExitCode` for the shell, `Failure` for the user. Imports no other package.
 @NullMarked
 package io.trijet.tools.exit;
 

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Closes an old broker to producers, at every name server of its cluster that answers, and opens it again.
+/// Closes an old broker to producers, at every responding name server of its cluster, and reopens it.
 ///
-/// It is the name servers that tell producers to go elsewhere: the broker takes whatever still comes. It can undo
-/// this without being asked, when it registers anew, so `watch` looks again and again.
+/// Only the name servers direct producers elsewhere: the broker accepts whatever still arrives. It can reopen itself
+/// when it registers again, so `watch` checks repeatedly.
 public record BrokerGate(RemoteCluster cluster, String broker) {
     private static final String BROKER = "brokerName";
     /// Between two registrations of a broker: its default, and the bounds that it keeps whatever is configured.
@@ -27,7 +27,7 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
             SHORTEST_PERIOD_MILLIS = 10_000,
             LONGEST_PERIOD_MILLIS = 60_000;
 
-    /// Refuses if a topic had no other place to go, but for those that nobody sends to any more.
+    /// Fails if a topic would have no other broker, unless it no longer has producers.
     public void close(InventoryReader reader, Set<String> unused) throws Failure {
         var topics = topics(reader);
         topics.removeAll(unused);
@@ -35,15 +35,15 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         if (!stranded.isEmpty())
             throw new Failure(
                     ExitCode.REFUSED,
-                    "producers could send nowhere else than to " + broker + ", or keys would change their queues: "
+                    "producers of these topics have no broker other than " + broker + ", or their keys would move to other queues: "
                             + String.join(", ", stranded),
-                    "trijet takeover copy makes them here, trijet takeover move TOPIC moves what is read in order, and"
-                            + " --unused TOPIC leaves out what nobody sends to");
+                    "trijet takeover copy creates them in this cluster, trijet takeover move TOPIC moves an" + " ordered topic, and --unused TOPIC skips a topic without producers");
         wipe();
     }
 
-    /// For how long after a change of its topics the broker may still open itself. It tells the name servers with its
-    /// next periodic registration; of a changed order configuration it only hears with one, so that takes two.
+    /// How long after a change of its topics the broker may still reopen itself. It notifies the name servers with
+    /// its next periodic registration. It also learns of a changed order configuration only through a registration,
+    /// so that takes two.
     Duration mayOpenWithin(InventoryReader reader) throws Failure {
         var period = cluster.settings(address(reader)).getOrDefault("registerNameServerPeriod", "");
         long millis = period.matches("[0-9]{1,9}") ? Long.parseLong(period) : USUAL_PERIOD_MILLIS;
@@ -71,14 +71,15 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
             for (var topic : moved) {
                 var counts = new QueueCounts(
                         broker, topic.readQueues(), topic.writeQueues(), topic.permission(), topic.sysFlag());
-                // Name servers of version 4 take this from the broker only, which tells them when a topic is set.
+                // Version 4 name servers accept this only from the broker, which notifies them when a
+                // topic is updated.
                 if (isVersion4) putTopic(address, topic);
                 else cluster.register(nameServer, topic.name(), List.of(counts));
             }
         }
     }
 
-    /// Has an old broker give the topic these settings, and tell its name servers.
+    /// Has an old broker apply these settings to the topic and notify its name servers.
     void putTopic(Address address, TopicConfig topic) throws Failure {
         cluster.ask(
                 address,
@@ -112,7 +113,7 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         return queues.brokerName().equals(broker) && Permission.isWritable(queues.permission());
     }
 
-    /// Topics that producers find on this broker only, or that are read in order and have yet to move to `ours`.
+    /// Topics that producers find only on this broker, and ordered topics that have not yet moved to `ours`.
     private List<String> stranded(Collection<String> topics, Set<String> ours) throws Failure {
         var stranded = new ArrayList<String>();
         var present = cluster.present().nameServers();
@@ -140,7 +141,7 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
         if (address == null)
             throw new Failure(
                     ExitCode.USAGE,
-                    "there is no old broker " + broker + ", only " + String.join(", ", leaders.keySet()),
+                    "old broker " + broker + " does not exist; the old cluster has " + String.join(", ", leaders.keySet()),
                     "trijet takeover plan lists them");
         return address;
     }

@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What one broker has: its topics and consumer groups by name, without those of the system, and what waits on it.
+/// The inventory of one broker: its topics and consumer groups by name, without system ones, and what is pending on it.
 ///
-/// Groups are kept as they were written, because not all of their settings can be read here. `statics` are topics whose
-/// queues are mapped to other brokers. `deadLetters` are counted by group.
+/// Groups are kept verbatim, because not all of their settings can be parsed here. `statics` are topics whose queues
+/// are mapped to other brokers. `deadLetters` are counted by group.
 record BrokerInventory(
         String name,
         Address address,

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Keeps an old broker closed to producers while it runs empty, or watches a broker name of this cluster (`isOwn`) do
-/// so on the way back. `routesLast` is how long producers may use an old route.
+/// Keeps an old broker closed to producers while it drains, or watches a broker name of this cluster (`isOwn`) drain
+/// during a rollback. `routesLast` is how long producers may use an old route.
 public record BrokerWatch(
         BrokerGate gate, InventoryReader reader, boolean isOwn, Set<String> ignored, Duration routesLast) {
     /// Topics whose routes are looked at each time: whatever opens the broker opens all, or goes on for long.
@@ -44,9 +44,9 @@ public record BrokerWatch(
                 reader.read(), gate.broker(), ignored, gate.open(topics.subList(0, Math.min(most, topics.size()))));
     }
 
-    /// Refuses if the broker is open in the beginning, unless it `wasClosed` by an operator: whether it may be is for
-    /// `BrokerGate` to say. If something opens it, it is closed anew. Returns once nothing was left, and nothing
-    /// came, for `routesLast`, and what was changed before it began can open the broker no more.
+    /// Fails if the broker is open at the start, unless it `wasClosed` by an operator: `BrokerGate` decides whether
+    /// it may be closed. If something reopens it, it is closed again. Returns once nothing has been left and
+    /// nothing has arrived for `routesLast`, and earlier changes can no longer reopen the broker.
     public Remainder untilEmpty(boolean wasClosed, Consumer<Remainder> progress, Consumer<Failure> trouble)
             throws Failure, InterruptedException {
         var open = look().openTopics();
@@ -55,7 +55,7 @@ public record BrokerWatch(
                     ExitCode.REFUSED,
                     gate.broker() + " is open to producers" + (isOwn ? " of " + String.join(", ", open) : ""),
                     isOwn
-                            ? "trijet takeover back closes it, but not for topics that have moved or are only here"
+                            ? "trijet takeover back closes it, except for topics that have moved or exist only in this" + " cluster"
                             : "trijet takeover close " + gate.broker());
         long emptySince = System.nanoTime();
         long settledAt =

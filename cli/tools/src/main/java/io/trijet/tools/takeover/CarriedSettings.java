@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The settings of brokers that change what applications see, compared under RocketMQ's names. Pure.
+/// The broker settings that affect applications, compared under RocketMQ's names. Pure.
 final class CarriedSettings {
     /// `key` is its name here, `usual` its default. Unless it `isLive`, it takes a node's file and a restart.
     private record Known(String name, String key, String usual, boolean isLive) {}
@@ -71,10 +71,10 @@ final class CarriedSettings {
                     known.name,
                     there,
                     Remedy.BY_HAND,
-                    values + "set " + known.key + " in each node's file, and restart them");
+                    values + "set " + known.key + " in each node's file, and restart the nodes");
         if (theirs.size() > 1 || isShorter)
             return new Difference(
-                    known.name, there, Remedy.BY_HAND, values + "choose with trijet config set " + known.key + "=...");
+                    known.name, there, Remedy.BY_HAND, values + "choose a value with trijet config set " + known.key + "=...");
         return isSame(known, own, known.usual)
                 ? new Difference(known.name, there, Remedy.CARRIED, values + "copy carries it over")
                 : new Difference(known.name, there, Remedy.IF_REPLACING, values + "copy --replace carries it over");

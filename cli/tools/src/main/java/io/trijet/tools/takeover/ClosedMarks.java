@@ -7,8 +7,8 @@ import io.trijet.protocol.RequestCode;
 import io.trijet.protocol.ResponseCode;
 import io.trijet.tools.exit.Failure;
 
-/// Remembers, in the key-value table of this cluster, which old brokers an operator has closed. An old broker opens
-/// itself again, so its own state does not tell `watch` whether it may close it.
+/// Records which old brokers an operator has closed, in this cluster's key-value table. An old broker can reopen
+/// itself, so `watch` cannot infer from its state whether it may close it.
 public record ClosedMarks(RemoteCluster own) {
     private static final String NAMESPACE = "TRIJET_TAKEOVER_CLOSED";
 

@@ -3,7 +3,7 @@ package io.trijet.tools.takeover;
 
 import java.util.Locale;
 
-/// What became of one topic, group or user when the old cluster's were copied.
+/// The outcome of copying one topic, group or user from the old cluster.
 public record CopiedItem(Outcome outcome, String what, String name, String why) {
     /// In the order in which people want to know.
     public enum Outcome {

@@ -26,14 +26,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Copies the dead letters of the old brokers into the same topics here, where they can be read and sent again.
+/// Copies the old brokers' dead letters into the same topics of this cluster, where they can be read and redriven.
 ///
-/// The old broker keeps how far it has come, as the offset of a system group. So it can be repeated: after an
-/// interruption up to 32 come twice.
+/// Progress is stored on the old broker, as the offset of a system group, so the copy can be repeated. After an
+/// interruption up to 32 messages are duplicated.
 public record DeadLetterCopy(InventoryReader old, RemoteCluster own, Consumer<String> progress) {
     private static final int MOST_AT_ONCE = 32;
     private static final int COMPRESSION = MessageSysFlag.COMPRESSED | MessageSysFlag.COMPRESSION_MASK;
-    /// With these a copy would wait for its time or its transaction again, or be rejected.
+    /// With these properties a copy would wait for its delivery time or its transaction again, or be rejected.
     private static final List<String> OVER = List.of(
             PropertyNames.DELAY_LEVEL,
             PropertyNames.TIMER_DELAY_SECONDS,

@@ -6,7 +6,7 @@ import io.trijet.protocol.json.Json;
 import io.trijet.protocol.json.JsonValue.Text;
 import java.util.ArrayList;
 
-/// Says which settings of a topic or group are not the same in two clusters. Pure.
+/// Lists the settings of a topic or group that differ between two clusters. Pure.
 final class Differences {
     private Differences() {}
 

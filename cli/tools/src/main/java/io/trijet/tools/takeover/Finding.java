@@ -3,7 +3,7 @@ package io.trijet.tools.takeover;
 
 import java.util.Locale;
 
-/// What becomes of one thing of the old cluster.
+/// The assessment of one item of the old cluster.
 public record Finding(Verdict verdict, String what, String name, String why) {
     /// In the order in which people want to know.
     public enum Verdict {

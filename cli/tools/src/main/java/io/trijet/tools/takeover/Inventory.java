@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// What a running cluster has and who uses it.
+/// The inventory of a running cluster: its resources and their clients.
 record Inventory(
         List<BrokerInventory> brokers,
         List<ConsumerInventory> consumers,
@@ -51,7 +51,7 @@ record Inventory(
                 .collect(Collectors.toSet());
     }
 
-    /// Topics whose messages are read in order: by their settings, or because a consumer of now does so.
+    /// Ordered topics: by their settings, or because a connected consumer reads them in order.
     SortedSet<String> orderedTopics() {
         var ordered = new TreeSet<String>();
         topics().forEach((name, topic) -> {

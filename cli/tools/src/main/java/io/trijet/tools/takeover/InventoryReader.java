@@ -33,8 +33,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Asks the brokers of an old cluster what they have. `ours` are the broker names of the cluster that takes over, which
-/// may be registered beside them.
+/// Reads the inventory from the brokers of an old cluster. `ours` are the broker names of the cluster that takes over,
+/// which may be registered with the same name servers.
 public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
     private static final String GROUP = "consumerGroup";
     private static final int PAGE = 2_000;
@@ -51,7 +51,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
             throw new Failure(
                     ExitCode.NO,
                     "name server " + cluster.nameServers().getFirst() + " knows no broker of another cluster",
-                    "--from names the old cluster, --namesrv this one");
+                    "--from is the old cluster, --namesrv is this one");
         return leaders;
     }
 
@@ -79,13 +79,13 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                 name, address, topics, statics, groups, runtime, undecided, deadLetters(address, all.keySet()));
     }
 
-    /// A broker of ours tells it itself.
+    /// A Trijet broker reports the number itself.
     private long undecided(Address address, Map<String, String> runtime) throws Failure {
         var told = runtime.getOrDefault("undecidedTransactions", "");
         if (told.matches("[0-9]{1,18}")) return Long.parseLong(told);
         if (runtime.containsKey("refusals"))
             throw new Failure(
-                    ExitCode.REFUSED, address + " does not tell its undecided transactions", "upgrade that node");
+                    ExitCode.REFUSED, address + " does not report its undecided transactions", "upgrade that node");
         return lag(address, SystemNames.TRANSACTION_GROUP).getOrDefault(Names.HALF_TOPIC, 0L);
     }
 
@@ -125,7 +125,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         return left;
     }
 
-    /// A refusal counts as none copied.
+    /// An error response counts as none copied.
     private long copiedTo(Address address, MessageQueue queue) throws Failure {
         var fields = ofCopier(queue).add("setZeroIfNotFound", false).build();
         return whereKnown(() -> cluster.answer(address, RequestCode.QUERY_CONSUMER_OFFSET, fields))
@@ -305,7 +305,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
                 .orElseGet(() -> new ConsumeStats(new TreeMap<>(), 0));
     }
 
-    /// Brokers of early versions do not tell.
+    /// Brokers of early versions do not report this.
     private SortedMap<String, List<ClientConnection>> producers(SortedMap<String, Address> leaders) throws Failure {
         var producers = new TreeMap<String, List<ClientConnection>>();
         for (var address : leaders.values()) {
@@ -331,7 +331,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         T ask() throws Failure;
     }
 
-    /// For what a broker need not be able or willing to tell: empty if it refuses, unless it is only busy.
+    /// For optional information: empty if the broker returns an error, unless it is only busy.
     static <T> Optional<T> whereKnown(Question<T> question) throws Failure {
         try {
             return Optional.of(question.ask());
@@ -341,7 +341,7 @@ public record InventoryReader(RemoteCluster cluster, Set<String> ours) {
         }
     }
 
-    /// Empty only if the broker answers with `none`. Any other refusal says nothing about what is there.
+    /// Empty only if the broker responds with `none`. Any other error says nothing about what exists.
     static <T> Optional<T> ifPresent(int none, Question<T> question) throws Failure {
         try {
             return Optional.of(question.ask());

@@ -26,12 +26,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Makes the users, groups, settings and topics of an old cluster in this one, in this order: as soon as a topic is
-/// there, clients may use it. Can be repeated: what is there stays as it is, unless `replaces`.
+/// Creates the users, groups, settings and topics of an old cluster in this one, in that order, because clients may use
+/// a topic as soon as it exists. Can be repeated: existing ones stay unchanged, unless `replaces`.
 ///
-/// A topic that is read in order gets no permission: producers that found it on two clusters would break the
-/// order. It moves with `OrderedMove`. One that is broadcast is only readable at first: such a consumer begins at the
-/// end of a queue that is new to it, so it must find the queues before producers do.
+/// An ordered topic gets no permission, because producers that found it on two clusters would break its order. It is
+/// moved by `OrderedMove`. A broadcast topic is read-only at first: a broadcasting consumer starts at the end of a
+/// queue that is new to it, so it must discover the queues before producers do.
 public final class MetadataCopy {
     /// A consumer takes new queues with its next rebalance.
     private static final Duration REBALANCES_EVERY = Duration.ofSeconds(20);
@@ -56,7 +56,7 @@ public final class MetadataCopy {
         this.replaces = replaces;
     }
 
-    /// `ordered` are topics that are read in order, besides those of which the old cluster knows it.
+    /// `ordered` are ordered topics in addition to those that the old cluster knows to be ordered.
     public List<CopiedItem> copy(InventoryReader from, Set<String> ordered) throws Failure, InterruptedException {
         var old = from.read();
         copyUsers(old);
@@ -77,16 +77,16 @@ public final class MetadataCopy {
         if (old.users().isEmpty()) return;
         var here = InventoryReader.whereKnown(users::users);
         if (here.isEmpty()) {
-            add(Outcome.REFUSED, "users", "all", "this cluster has none: set authentication (docs/security.md)");
+            add(Outcome.REFUSED, "users", "all", "this cluster has no users: set authentication (docs/security.md)");
             return;
         }
         var known = here.get().stream().map(UserInfo::name).collect(Collectors.toSet());
         var acls = users.acls().stream().collect(Collectors.toMap(acl -> acl.user(), acl -> acl));
         for (var user : old.users()) {
             var name = user.name();
-            if (known.contains(name)) add(Outcome.EQUAL, "user", name, "keeps the secret that it has here");
+            if (known.contains(name)) add(Outcome.EQUAL, "user", name, "keeps its secret in this cluster");
             else if (user.password().isEmpty()) {
-                add(Outcome.REFUSED, "user", name, "its secret is not told: ask as a super user (--from-user-file)");
+                add(Outcome.REFUSED, "user", name, "the old cluster does not return its secret: use a super user (--from-user-file)");
                 continue;
             } else {
                 users.create(user);
@@ -95,7 +95,7 @@ public final class MetadataCopy {
             for (var acl : old.acls()) {
                 if (!acl.user().equals(name) || acl.equals(acls.get(name))) continue;
                 if (acls.containsKey(name) && !replaces)
-                    add(Outcome.DIFFERS, "permissions", name, "--replace makes them as they are there");
+                    add(Outcome.DIFFERS, "permissions", name, "--replace overwrites them with the old cluster's");
                 else {
                     users.put(acl);
                     add(Outcome.MADE, "permissions", name, "");
@@ -145,7 +145,7 @@ public final class MetadataCopy {
                     Outcome.DIFFERS,
                     "setting",
                     difference.name(),
-                    difference.there() + " there, which this cluster refuses: " + e.getMessage());
+                    difference.there() + " there, which this cluster rejects: " + e.getMessage());
         }
     }
 
@@ -185,8 +185,7 @@ public final class MetadataCopy {
         var later = topics.stream().filter(isReadFirst).toList();
         if (later.isEmpty()) return;
         var wait = routesLast.plus(REBALANCES_EVERY);
-        progress.accept("broadcasting consumers have " + wait.toSeconds()
-                + " s to find the new queues before producers do ...");
+        progress.accept("waiting " + wait.toSeconds() + " s for broadcasting consumers to discover the new queues before producers do ...");
         Thread.sleep(wait);
         here.putTopicsEverywhere(later);
     }
@@ -216,7 +215,7 @@ public final class MetadataCopy {
 
     private static String words(TopicConfig topic) {
         return topic.permission() == 0
-                ? "read in order: closed until trijet takeover move " + topic.name() + " --pause"
+                ? "ordered: closed until trijet takeover move " + topic.name() + " --pause"
                 : topic.writeQueues() + " queues on each broker name";
     }
 

@@ -15,8 +15,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Users and their permissions as the brokers of an old cluster have them: each broker has its own, and the first that
-/// has a user counts. None where users are switched off.
+/// The users and permissions on the brokers of an old cluster. Each broker has its own, and the first broker that has a
+/// user takes precedence. Empty if authentication is disabled.
 record OldUsers(RemoteCluster cluster, Collection<Address> brokers) {
     List<UserInfo> users() throws Failure {
         var users = new TreeMap<String, UserInfo>();

@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/// Tells producers which queues of a topic to use through the `orderTopicConf` of a name server. Producers that are
-/// told of it look at nothing else.
+/// Directs producers to specific queues of a topic through the `orderTopicConf` of a name server. Producers that
+/// receive it ignore the rest of the route.
 ///
-/// RocketMQ's name servers tell it only with `orderMessageEnable`, which is switched on for as long as it is needed;
-/// ours always do. What is to be undone is noted there, too: a command that was interrupted can be repeated, and
+/// RocketMQ's name servers return it only with `orderMessageEnable`, which is enabled for as long as it is needed;
+/// Trijet's always do. What must be undone is also recorded there, so an interrupted command can be repeated, and
 /// several topics can move at once.
 record OrderConfiguration(RemoteCluster cluster, Address nameServer) {
     static final String SWITCH = "orderMessageEnable";

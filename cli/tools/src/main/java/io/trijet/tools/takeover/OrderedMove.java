@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Moves a topic that is read in order from an old cluster to this one, and keeps the order.
+/// Moves an ordered topic from an old cluster to this one, preserving its order.
 ///
-/// Name servers tell producers which queues to use, and not what brokers offer. So a producer changes from all old
-/// queues to all new ones with one answer, however late brokers register. What it sends here waits. Once consumers
-/// have read all that the old brokers have, they may read here. The topic's permission here says how far this has
-/// come (0, 2, 6), so a move that was interrupted goes on where it was.
+/// Name servers give producers an explicit list of queues, instead of what the brokers have registered. So a producer
+/// switches from all old queues to all new ones with one route update, however late brokers register. What it sends to
+/// this cluster waits until consumers have read everything on the old brokers; only then may they read here. The
+/// topic's permission in this cluster records the progress (0, 2, 6), so an interrupted move resumes where it stopped.
 public final class OrderedMove {
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -40,7 +40,7 @@ public final class OrderedMove {
         boolean test(Address nameServer) throws Failure;
     }
 
-    /// `routesLast` is how long producers may use an old route; `progress` hears a sentence for each step.
+    /// `routesLast` is how long producers may use an old route; `progress` receives a message for each step.
     public OrderedMove(
             InventoryReader old, RemoteCluster own, String topic, Duration routesLast, Consumer<String> progress) {
         this.old = old;
@@ -50,17 +50,17 @@ public final class OrderedMove {
         this.progress = progress;
     }
 
-    /// `ignored` are groups of consumers that nobody needs any more. If it `pauses`, this cluster refuses sends until
-    /// no producer can still have the old route: so none of several overtakes another.
+    /// `ignored` are consumer groups that are no longer needed. If it `pauses`, this cluster rejects sends until no
+    /// producer can still have the old route, so that no producer overtakes another.
     public void run(Set<String> ignored, boolean pauses) throws Failure, InterruptedException {
         var here = here();
         for (var broker : old.oldLeaders().entrySet())
             for (var known : old.topics(broker.getValue()))
                 if (known.name().equals(topic)) there.put(broker.getKey(), new OldTopic(broker.getValue(), known));
-        if (there.isEmpty()) throw new Failure(ExitCode.USAGE, "no old broker has topic " + topic, "look at the plan");
+        if (there.isEmpty()) throw new Failure(ExitCode.USAGE, "no old broker has topic " + topic, "see trijet takeover plan");
         if (Permission.isReadable(here.permission())) {
             release();
-            progress.accept(topic + " has moved already");
+            progress.accept(topic + " has already moved");
             return;
         }
         boolean isPaused = pauses && !Permission.isWritable(here.permission());
@@ -80,7 +80,7 @@ public final class OrderedMove {
         awaitConsumers(ignored);
         put(here, Permission.READ_WRITE);
         release();
-        progress.accept("consumers read " + topic + " here from their next look at routes on, within 50 s");
+        progress.accept("consumers will read " + topic + " from this cluster after their next route update, within 50 s");
     }
 
     private TopicConfig here() throws Failure {
@@ -90,14 +90,13 @@ public final class OrderedMove {
                         .findFirst()
                         .orElseThrow(() -> new Failure(
                                 ExitCode.USAGE,
-                                "topic " + topic + " is not here",
-                                "trijet takeover copy makes it, closed: --ordered " + topic));
+                                "topic " + topic + " does not exist in this cluster",
+                                "trijet takeover copy creates it, closed: --ordered " + topic));
     }
 
     private void pause(TopicConfig here) throws Failure, InterruptedException {
         for (var nameServer : present()) awaitBrokers(nameServer, this::isKnownHere);
-        progress.accept("sends to " + topic + " fail for up to " + routesLast.toSeconds()
-                + " s. If this is interrupted, they fail until it is repeated");
+        progress.accept("sends to " + topic + " will fail for up to " + routesLast.toSeconds() + " s. If this command is interrupted, they fail until it is run again");
         changeOver(here);
         awaitProducers(here);
     }
@@ -112,7 +111,7 @@ public final class OrderedMove {
     private void changeOver(TopicConfig here) throws Failure {
         for (var nameServer : present()) configuration(nameServer).put(topic, queues(here));
         progress.accept(
-                "producers of " + topic + " change over to this cluster, within " + routesLast.toSeconds() + " s");
+                "producers of " + topic + " will switch to this cluster within " + routesLast.toSeconds() + " s");
     }
 
     private List<Address> present() throws Failure {
@@ -143,14 +142,13 @@ public final class OrderedMove {
         own.admin().putTopicsEverywhere(List.of(Permissions.with(permission, here)));
     }
 
-    /// A name server that was away meanwhile has yet to be told.
+    /// A name server that was down in the meantime still has to be updated.
     private void awaitProducers(TopicConfig here) throws Failure, InterruptedException {
         long since = System.nanoTime();
         while (System.nanoTime() - since < routesLast.toNanos()) {
             Thread.sleep(LOOK);
             if (isChangedOver(here)) continue;
-            progress.accept("a name server sent producers of " + topic + " to the old brokers again: it is told anew,"
-                    + " but messages sent meanwhile may be out of order");
+            progress.accept("a name server directed producers of " + topic + " to the old brokers again: it is being corrected, but messages sent meanwhile may be" + " out of order");
             changeOver(here);
             since = System.nanoTime();
         }
@@ -172,8 +170,7 @@ public final class OrderedMove {
         }
         var absent = old.cluster().absent();
         if (!absent.isEmpty())
-            progress.accept("repeat this once these name servers answer, which may send producers of " + topic
-                    + " to the old brokers: " + absent);
+            progress.accept("run this again once these name servers respond, because they may direct producers of " + topic + " to the old brokers: " + absent);
     }
 
     private boolean isOpenThere(Address nameServer) throws Failure {
@@ -188,8 +185,8 @@ public final class OrderedMove {
             if (System.nanoTime() - began > PATIENCE.toNanos())
                 throw new Failure(
                         ExitCode.TRY_AGAIN,
-                        "name server " + nameServer + " does not know yet that " + topic + " is here",
-                        "look whether this cluster is registered there, and repeat this");
+                        "name server " + nameServer + " does not know yet that " + topic + " exists in this cluster",
+                        "check that this cluster is registered there, and run this again");
             Thread.sleep(LOOK);
         }
     }
@@ -202,8 +199,8 @@ public final class OrderedMove {
                 .containsAll(old.ours());
     }
 
-    /// From now on the broker itself says so whenever it registers. Earlier it would have refused producers that
-    /// still had the old route.
+    /// From now on the broker itself reports this whenever it registers. Done any earlier, it would have rejected
+    /// producers that still had the old route.
     private void closeAtBroker(Address broker, TopicConfig known) throws Failure {
         var closed = Permissions.with(known.permission() & ~Permission.WRITE, known);
         new BrokerGate(old.cluster(), "").putTopic(broker, closed);
@@ -216,11 +213,11 @@ public final class OrderedMove {
                 var left = old.lagOf(topic);
                 left.keySet().removeAll(ignored);
                 if (left.isEmpty()) return;
-                if (!left.equals(told)) progress.accept("yet to be read on old brokers, by group: " + left);
+                if (!left.equals(told)) progress.accept("backlog on the old brokers, by group: " + left);
                 told = left;
             } catch (Failure e) {
                 if (e.code() != ExitCode.TRY_AGAIN) throw e;
-                progress.accept("it is not known yet what is left to read: " + e.getMessage());
+                progress.accept("the remaining backlog is not known yet: " + e.getMessage());
             }
             Thread.sleep(LOOK);
         }

@@ -3,7 +3,7 @@ package io.trijet.tools.takeover;
 
 import io.trijet.protocol.body.TopicConfig;
 
-/// Changes what clients may do with a topic, and nothing else of it. Pure.
+/// Changes a topic's permission and none of its other settings. Pure.
 final class Permissions {
     private Permissions() {}
 

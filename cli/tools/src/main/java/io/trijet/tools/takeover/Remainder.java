@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// What is still on an old broker that somebody waits for. When nothing is left the broker may be switched off.
+/// What is still pending on an old broker. When nothing is left the broker can be shut down.
 ///
-/// `openTopics` are those with which something opened it to producers again.
+/// `openTopics` are the topics for which it was reopened to producers.
 public record Remainder(String broker, double sendsPerSecond, List<Finding> findings, List<String> openTopics) {
     public Remainder {
         findings = List.copyOf(findings);
@@ -29,7 +29,7 @@ public record Remainder(String broker, double sendsPerSecond, List<Finding> find
                 findings.add(TakeoverRules.broadcasting(consumer));
             long lag = consumer.lag().getOrDefault(broker, 0L);
             if (lag == 0 || ignored.contains(consumer.group())) continue;
-            var who = consumer.clients().isEmpty() ? ", and nobody is connected: --ignore leaves the group out" : "";
+            var who = consumer.clients().isEmpty() ? ", and no consumer is connected: --ignore skips the group" : "";
             findings.add(new Finding(
                     Finding.Verdict.PENDING, "consumers", consumer.group(), lag + " messages to read" + who));
         }

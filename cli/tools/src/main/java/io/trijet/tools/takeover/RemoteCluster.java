@@ -30,10 +30,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// A cluster whose name servers and brokers are asked one by one, as a user of its own.
+/// A cluster whose name servers and brokers are called individually, with its own credentials.
 ///
-/// Name servers of RocketMQ do not talk to each other: what one of them is told has to be told to all. Each request has
-/// the fields `always`.
+/// RocketMQ's name servers do not communicate with each other, so every update must be sent to all of them. Each
+/// request has the fields `always`.
 public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fields always) {
     /// A broker waits 10 s for a client that it asks on our behalf.
     private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -51,20 +51,21 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         return new ClusterAdmin(nameServers, caller);
     }
 
-    /// The same with the name servers that answer now; a failure if none does. Another one tells clients nothing,
-    /// and has forgotten what it was told once it is back.
+    /// This cluster with only the name servers that currently respond; fails if none does. One that is down serves
+    /// no clients, and has lost its updates when it comes back.
     RemoteCluster present() throws Failure {
         var absent = absent();
         if (absent.size() == nameServers.size())
             throw new Failure(
                     ExitCode.UNREACHABLE,
-                    "no name server answers: " + nameServers,
-                    "do they run, and can this machine reach them?");
+                    "no name server is responding: " + nameServers,
+                    "are they running, and can this machine reach them?");
         return new RemoteCluster(
                 nameServers.stream().filter(server -> !absent.contains(server)).toList(), caller, always);
     }
 
-    /// Tells a name server at once what several broker names offer of a topic. Those of version 4 never answer.
+    /// Registers a topic's queues on several broker names with a name server at once. Version 4 name servers never
+    /// respond.
     void register(Address nameServer, String topic, List<QueueCounts> counts) throws Failure {
         var route = new TopicRoute(List.of(), counts, Optional.empty());
         ask(
@@ -74,7 +75,7 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
                 Json.writeBytes(route.toJson()));
     }
 
-    /// What a name server tells of the topic; nothing if it does not know it.
+    /// The topic's queues as a name server reports them; empty if it does not know the topic.
     List<QueueCounts> queues(Address nameServer, String topic) throws Failure {
         return InventoryReader.ifPresent(ResponseCode.TOPIC_NOT_EXIST, () -> route(nameServer, topic))
                 .map(TopicRoute::queues)
@@ -136,7 +137,7 @@ public record RemoteCluster(List<Address> nameServers, CallerIdentity caller, Fi
         return ClusterInfo.fromJson(ask(nameServer, RequestCode.GET_BROKER_CLUSTER_INFO, Fields.NONE));
     }
 
-    /// As one of the name servers tells it to clients.
+    /// The route as one name server returns it to clients.
     TopicRoute route(Address nameServer, String topic) throws Failure {
         return TopicRoute.fromJson(ask(nameServer, RequestCode.GET_ROUTEINFO_BY_TOPIC, Fields.of("topic", topic)));
     }

@@ -4,13 +4,13 @@ package io.trijet.tools.takeover;
 import io.trijet.protocol.name.Names;
 import java.util.Set;
 
-/// Groups that RocketMQ's brokers and tools have for themselves (`MixAll`). Pure.
+/// The groups that RocketMQ's brokers and tools use internally (`MixAll`). Pure.
 public final class SystemNames {
     /// The group that looks after transactions; what it has yet to read is undecided.
     static final String TRANSACTION_GROUP = "CID_RMQ_SYS_TRANS";
     /// Its offsets say which dead letters were copied. Brokers create a group with this prefix whatever their settings.
     static final String DEAD_LETTER_COPIER = "CID_RMQ_SYS_TRIJET_TAKEOVER";
-    /// With it several of `rocketmq-proxy` tell each other of their clients.
+    /// Instances of `rocketmq-proxy` use it to notify each other of their clients.
     static final String PROXY_TOPIC = "DefaultHeartBeatSyncerTopic";
 
     private static final Set<String> GROUPS = Set.of(

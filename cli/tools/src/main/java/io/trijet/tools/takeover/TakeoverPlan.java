@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What taking over an old cluster means: its brokers, and what becomes of all that they have.
+/// The plan for taking over an old cluster: its brokers, and the assessment of everything that they have.
 public record TakeoverPlan(List<Broker> brokers, List<Finding> findings) {
     /// One old broker.
     public record Broker(

@@ -19,11 +19,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.common.MQVersion;
 
-/// Judges what an old cluster has. Pure.
+/// Assesses whether each item of an old cluster can be migrated. Pure.
 final class TakeoverRules {
     private TakeoverRules() {}
 
-    /// Refusals first, and what works last.
+    /// Rejected items first, and those that work last.
     static List<Finding> judge(Inventory old) {
         var findings = new ArrayList<Finding>();
         var ordered = old.orderedTopics();
@@ -42,7 +42,7 @@ final class TakeoverRules {
                                     Verdict.DIFFERS,
                                     "user",
                                     user.name(),
-                                    "its secret is not told: ask as a super user (--from-user-file)"));
+                                    "the old cluster does not return its secret: use a super user (--from-user-file)"));
         findings.sort(Comparator.comparing(Finding::verdict)
                 .thenComparing(Finding::what)
                 .thenComparing(Finding::name));
@@ -62,7 +62,7 @@ final class TakeoverRules {
                     Verdict.REFUSED,
                     "rocketmq-proxy",
                     topic.name(),
-                    "it cannot pass on to this cluster: let its clients connect to port 8081 of the nodes");
+                    "it cannot forward to this cluster: connect its clients to port 8081 of the nodes");
         if (statics.contains(topic.name()))
             return new Finding(
                     Verdict.REFUSED, "topic", topic.name(), "a static topic, whose queues are mapped to other brokers");
@@ -72,8 +72,7 @@ final class TakeoverRules {
                     Verdict.DIFFERS,
                     "topic",
                     topic.name(),
-                    "read in order: it moves by a step of its own, trijet takeover move " + topic.name()
-                            + " --pause. Its sends fail for up to 35 s then. Without --pause none does, but order holds only if each key has one producer");
+                    "ordered: move it separately with trijet takeover move " + topic.name() + " --pause. Sends to it then fail for up to 35 s. Without --pause no send fails, but" + " order is preserved only if each key has one producer");
         return new Finding(Verdict.WORKS, "topic", topic.name(), topic.writeQueues() + " queues on each broker name");
     }
 
@@ -111,7 +110,7 @@ final class TakeoverRules {
                                 "consumers",
                                 name,
                                 consumer.clients().isEmpty()
-                                        ? "not connected now"
+                                        ? "not currently connected"
                                         : words(consumer.clients()) + "; read "
                                                 + String.join(", ", consumer.topics())));
         if (consumer.broadcasts()) findings.add(broadcasting(consumer));
@@ -121,7 +120,7 @@ final class TakeoverRules {
                     "consumers",
                     name,
                     consumer.totalLag() + " messages to read"
-                            + (consumer.clients().isEmpty() ? ", and nobody is connected" : ": " + time(consumer))));
+                            + (consumer.clients().isEmpty() ? ", and no consumer is connected" : ": " + time(consumer))));
         return findings;
     }
 
@@ -130,7 +129,7 @@ final class TakeoverRules {
                 Verdict.DIFFERS,
                 "broadcasting consumers",
                 consumer.group(),
-                "no broker knows how far they are: check that they keep up");
+                "no broker knows their offsets: check that they keep up");
     }
 
     static List<Finding> deadLetters(BrokerInventory broker) {
@@ -144,9 +143,9 @@ final class TakeoverRules {
     }
 
     private static String time(ConsumerInventory consumer) {
-        if (consumer.readsPerSecond() < 0.1) return "they are not read now";
+        if (consumer.readsPerSecond() < 0.1) return "they are not being consumed";
         long seconds = Math.round(consumer.totalLag() / consumer.readsPerSecond());
-        return "about " + Math.max(1, seconds) + " s as fast as now";
+        return "about " + Math.max(1, seconds) + " s at the current rate";
     }
 
     /// What waits on a broker besides what consumers have yet to read, and for how long at most.
@@ -159,20 +158,19 @@ final class TakeoverRules {
                     "delayed messages and retries",
                     broker.name(),
                     delayed.values().stream().mapToLong(Long::longValue).sum()
-                            + " wait, the last up to the time of delay level " + delayed.lastKey()
-                            + " (2 h for level 18 of 18)"));
+                            + " pending, the last for up to the time of delay level " + delayed.lastKey() + " (2 h for level 18 of 18)"));
         if (broker.timed() > 0)
             findings.add(new Finding(
                     Verdict.PENDING,
                     "timed messages",
                     broker.name(),
-                    broker.timed() + " wait, the last for up to 3 days (timerMaxDelaySec)"));
+                    broker.timed() + " pending, the last for up to 3 days (timerMaxDelaySec)"));
         if (broker.transactions() > 0)
             findings.add(new Finding(
                     Verdict.PENDING,
                     "transactions",
                     broker.name(),
-                    broker.transactions() + " are undecided or not yet looked at: up to 8 min"));
+                    broker.transactions() + " are undecided or not yet checked: up to 8 min"));
         return findings;
     }
 

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The way back: sends producers of the old cluster's topics to the old brokers alone, while consumers read on
-/// here.
+/// The rollback of a takeover: directs producers of the old cluster's topics to the old brokers only, while consumers
+/// keep reading from this cluster.
 ///
-/// A topic that is read in order and has moved stays where it is, because another change would break its order.
-/// `routesLast` is how long producers may use an old route.
+/// An ordered topic that has moved stays where it is, because another switch would break its order. `routesLast` is how
+/// long producers may use an old route.
 public record Withdrawal(InventoryReader old, RemoteCluster own, Duration routesLast) {
     /// Closes the topics here, and returns their names. First the old name servers alone say so, while what still
     /// comes is taken: so no send fails.
@@ -92,7 +92,7 @@ public record Withdrawal(InventoryReader old, RemoteCluster own, Duration routes
                         .toList());
     }
 
-    /// Topics that producers find on an old broker. Refuses if one is closed.
+    /// Topics that producers find on an old broker. Fails if an old broker is closed.
     private Set<String> openThere() throws Failure {
         var open = new HashSet<String>();
         var closed = new ArrayList<String>();

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Takes over the clients of a running cluster of Apache RocketMQ: `trijet takeover`.
+/// Migrates the clients of a running Apache RocketMQ cluster: `trijet takeover`.
 ///
-/// `InventoryReader` asks the old cluster what it has, `TakeoverRules` judges it, `MetadataCopy` makes it here too.
-/// `BrokerGate` closes its brokers to producers, `OrderedMove` moves a topic without a change of its order.
+/// `InventoryReader` reads what the old cluster has, `TakeoverRules` assesses it, and `MetadataCopy` creates it in this
+/// cluster. `BrokerGate` closes the old brokers to producers, and `OrderedMove` moves a topic while preserving its
+/// order.
 @NullMarked
 package io.trijet.tools.takeover;
 

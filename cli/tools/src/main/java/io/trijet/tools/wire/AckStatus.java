@@ -13,7 +13,7 @@ public enum AckStatus {
     ACKNOWLEDGED,
     /// The broker has it but does not say that it is safe (codes 10, 11, 12).
     STORED_NOT_SAFE,
-    /// The broker refused it, or never got it.
+    /// The broker rejected it, or never received it.
     FAILED,
     /// It may or may not be stored: no answer.
     UNKNOWN;
@@ -31,8 +31,9 @@ public enum AckStatus {
         };
     }
 
-    /// Of what the official client throws. The last attempt's cause decides: an earlier attempt that was not
-    /// answered is not told apart. Without a cause there was no attempt: the client refused the message itself.
+    /// Classifies an exception of the official client. The last attempt's cause decides: an earlier attempt that
+    /// got no response is not detected. Without a cause there was no attempt: the client rejected the message
+    /// itself.
     public static AckStatus of(Throwable thrown) {
         if (thrown instanceof MQClientException && thrown.getCause() == null) return FAILED;
         for (@Nullable Throwable cause = thrown; cause != null; cause = cause.getCause()) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.apache.rocketmq.remoting.netty.TlsHelper;
 
-/// TLS for programs that talk to a cluster: on if the environment names whom they trust (`ApiTls`). It holds for the
-/// whole process, the official client included.
+/// TLS for programs that talk to a cluster, enabled if the environment names trusted issuers (`ApiTls`). It applies to
+/// the whole process, including the official client.
 public final class ClientTls {
     /// The official client's own property.
     private static final String ENABLED = "tls.enable";

@@ -37,9 +37,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Topics and groups of a cluster, through its name servers and leaders, as RocketMQ's own tools do it.
+/// Administers the topics and groups of a cluster through its name servers and leaders, as RocketMQ's own tools do.
 ///
-/// Each broker name has its own topics and groups, so each is asked and told: by its name, which any node
+/// Each broker name has its own topics and groups, so requests go to each one, addressed by its name, which any node
 /// understands.
 public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
 
@@ -67,7 +67,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
     public SortedMap<String, Address> leaders() throws Failure {
         var leaders = new TreeMap<String, Address>();
         for (var broker : ledBrokers()) leaders.put(broker.brokerName(), leaderOf(broker));
-        if (leaders.isEmpty()) throw new Failure(ExitCode.TRY_AGAIN, "no broker is known", "look at trijet status");
+        if (leaders.isEmpty()) throw new Failure(ExitCode.TRY_AGAIN, "no broker is known", "check trijet status");
         return leaders;
     }
 
@@ -101,7 +101,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
             throw new Failure(
                     ExitCode.TRY_AGAIN,
                     "nobody leads " + broker.brokerName(),
-                    "start its leader again, or make another with trijet promote NODE");
+                    "restart its leader, or choose another with trijet promote NODE");
         return Address.parse(address);
     }
 
@@ -290,7 +290,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return queues;
     }
 
-    /// Ids of the group's connected consumers. Brokers refuse to tell of a group without any.
+    /// The ids of the group's connected consumers. Brokers return an error for a group that has none.
     public List<String> members(String group) throws Failure {
         try {
             return ask(
@@ -375,7 +375,7 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         return all;
     }
 
-    /// Tells each broker name's leader, which changes what that name has.
+    /// Sends the request to each broker name's leader, which applies it to that broker name.
     private void tellAll(int code, Fields fields, MemorySegment body) throws Failure {
         for (var leader : leaders().entrySet()) {
             var named = of(leader.getKey()).addAll(fields).build();
@@ -383,14 +383,14 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         }
     }
 
-    /// Whether producers are told of this broker name. Consumers read on there in any case.
+    /// Sets whether this broker name is advertised to producers. Consumers keep reading from it in any case.
     public void offerToProducers(String broker, boolean isOffered) throws Failure {
         int code = isOffered ? RequestCode.ADD_WRITE_PERM_OF_BROKER : RequestCode.WIPE_WRITE_PERM_OF_BROKER;
         var fields = Fields.of("brokerName", broker);
         var answer = requests().success(nameServers, code, fields, Response.NO_BODY);
-        // So many topics of it are told differently now. Every broker name has some.
+        // The number of its topics whose route has changed. Every broker name has some.
         if ("0".equals(answer.fields().get(isOffered ? "addTopicCount" : "wipeTopicCount")))
-            throw new Failure(ExitCode.NO, "there is no broker name " + broker, "trijet broker list");
+            throw new Failure(ExitCode.NO, "unknown broker name " + broker, "trijet broker list");
     }
 
     private <T> T ask(List<Address> addresses, int code, Fields fields, Function<JsonValue, T> read) throws Failure {

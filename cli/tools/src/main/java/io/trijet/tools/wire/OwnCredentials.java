@@ -20,8 +20,8 @@ import org.apache.rocketmq.acl.common.SessionCredentials;
 import org.apache.rocketmq.remoting.RPCHook;
 import org.jspecify.annotations.Nullable;
 
-/// The user as which this process talks to clusters, from its environment (`Credentials.of`): never from the command
-/// line, which others can read. Read once, at the first use. Nobody if the environment names none.
+/// The user as which this process talks to clusters. It comes from the environment (`Credentials.of`), never from the
+/// command line, which other users can read. Read once, on first use. Anonymous if the environment names no user.
 public final class OwnCredentials {
     /// System property: the file to read instead of what the environment names.
     private static final String FILE = "trijet.credentials";
@@ -49,7 +49,7 @@ public final class OwnCredentials {
     }
 
     private static CallerIdentity identityOf(Optional<Credentials> user) {
-        return new CallerIdentity(user, ClientTls.context(), "TRIJET_TLS_TRUST=FILE names its issuer");
+        return new CallerIdentity(user, ClientTls.context(), "specify its issuer's certificate with TRIJET_TLS_TRUST=FILE");
     }
 
     /// Another user from this process.
@@ -82,7 +82,7 @@ public final class OwnCredentials {
             throw new Failure(
                     ExitCode.USAGE,
                     "the credentials in the environment cannot be used: " + Holder.OWN.trouble,
-                    "TRIJET_CREDENTIALS names a file with the lines 'accessKey: name' and 'secretKey: secret'");
+                    "TRIJET_CREDENTIALS must name a file with the lines 'accessKey: name' and 'secretKey:" + " secret'");
     }
 
     /// False if this process is nobody.

@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 
-/// One message to one node, whatever any route says: for whoever asks what that very node does with it.
+/// Sends one message to one node, ignoring routes, to find out how that particular node handles it.
 ///
-/// `topic` has a queue 0 of the group `broker`. The connection waits at most `patience`.
+/// `topic` has a queue 0 on the broker name `broker`. The connection waits at most `patience`.
 public record PlainSend(String topic, String broker, Duration patience) {
     /// The node's answer.
     public Frame to(String address, byte[] body) throws IOException {

@@ -4,7 +4,7 @@ package io.trijet.tools.wire;
 import io.trijet.protocol.Frame;
 import io.trijet.tools.exit.Failure;
 
-/// A broker or name server has answered a request, but not with success.
+/// An error response from a broker or name server.
 public final class Refusal extends Failure {
     private static final long serialVersionUID = 1;
 
@@ -12,7 +12,7 @@ public final class Refusal extends Failure {
     private final String remark;
 
     Refusal(int exitCode, int request, Frame answer, String hint) {
-        super(exitCode, "request " + request + " was answered " + answer.code() + ": " + answer.remark(), hint);
+        super(exitCode, "request " + request + " failed with code " + answer.code() + ": " + answer.remark(), hint);
         responseCode = answer.code();
         remark = String.valueOf(answer.remark());
     }

@@ -20,11 +20,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The one way in which the tools ask brokers and name servers, of Trijet and of RocketMQ: a connection for each
-/// request, and a `Failure` with an exit code for whatever is not a success.
+/// The single path by which the tools send requests to brokers and name servers, Trijet's or RocketMQ's: one connection
+/// for each request, and a `Failure` with an exit code for anything but success.
 ///
-/// `tries` says how often an address that does not answer in time is asked; more than once only where all that is
-/// asked may be done twice.
+/// `tries` is the number of attempts for an address that times out; more than one only if all requests are idempotent.
 public record Requests(CallerIdentity caller, Duration patience, int tries) {
     private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
 
@@ -63,7 +62,7 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         throw new Failure(
                 ExitCode.UNREACHABLE,
                 "nobody answers (" + String.join("; ", troubles) + ")",
-                "is the cluster up, and can this machine reach it? name it with --cluster, --namesrv or NAMESRV_ADDR");
+                "is the cluster up, and can this machine reach it? Specify it with --cluster, --namesrv" + " or NAMESRV_ADDR");
     }
 
     /// The answer of that node, if it is a success.
@@ -77,7 +76,7 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         // RocketMQ's code and words for a user that does not exist.
         return String.valueOf(answer.remark()).contains("is not exist")
                 ? "trijet user list shows the users"
-                : "name a user who may: TRIJET_CREDENTIALS=FILE with the lines 'accessKey: ...' and 'secretKey: ...'";
+                : "specify an authorized user: TRIJET_CREDENTIALS=FILE with the lines 'accessKey: ...' and" + " 'secretKey: ...'";
     }
 
     private static int exitCodeFor(int responseCode) {

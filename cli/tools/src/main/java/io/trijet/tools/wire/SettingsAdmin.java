@@ -20,7 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 
-/// The replicated settings of a cluster. Any node takes the requests: changes go to the first group's leader.
+/// The replicated settings of a cluster. Any node accepts the requests; changes go to the first shard's leader.
 public record SettingsAdmin(List<Address> nodes) {
     public SettingsAdmin {
         nodes = List.copyOf(nodes);

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 
-/// A connection to a node that asks nothing: of the many that strangers may open. Owned by one thread.
+/// A connection to a node that sends no requests, like the many that untrusted peers may open. Owned by one thread.
 public final class SilentConnection implements Closeable {
     private final SocketChannel channel;
 
@@ -37,7 +37,7 @@ public final class SilentConnection implements Closeable {
         try {
             channel.write(ByteBuffer.wrap(bytes));
         } catch (IOException e) {
-            // `stands` tells.
+            // `stands` reports it.
         }
     }
 

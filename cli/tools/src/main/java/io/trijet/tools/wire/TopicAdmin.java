@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Requests about one topic on one broker name, sent to the leaders that a cluster had when this was created.
+/// Requests about one topic on one broker name, sent to the leaders that the cluster had when this object was created.
 public record TopicAdmin(ClusterAdmin cluster, SortedMap<String, Address> leaders) {
     /// The queues that producers write to. `movesFewKeys`: a change of them moves only the keys that must move.
     public record Writable(QueueSet queues, boolean movesFewKeys) {}

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Users of a cluster and their permissions. Any node takes the requests: they go to the first group's leader.
+/// The users of a cluster and their permissions. Any node accepts the requests; they go to the first shard's leader.
 public record UserAdmin(List<Address> nodes) {
     private static final String USER = "username";
     private static final String SUBJECT = "subject";
