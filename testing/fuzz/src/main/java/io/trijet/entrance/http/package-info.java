@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/// Fuzz targets for the decoders of the package of this name.
+/// Fuzz targets for the decoders in the production package of the same name.
 @NullMarked
 package io.trijet.entrance.http;
 

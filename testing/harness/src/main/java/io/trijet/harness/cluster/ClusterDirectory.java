@@ -249,7 +249,7 @@ public final class ClusterDirectory {
                 if (!path.endsWith("lab.lock")) deleteTree(path);
             }
         } catch (IOException e) {
-            throw new ClusterException("" + directory + " could not be deleted completely: " + e.getMessage(), "", e);
+            throw new ClusterException("could not completely delete " + directory + ": " + e.getMessage(), "", e);
         }
     }
 
