@@ -47,7 +47,7 @@ public final class LabProblem extends RuntimeException {
     /// There is none of this name, only those that are `known`.
     public static LabProblem missing(String what, String name, Collection<String> known) {
         return new LabProblem(
-                404, "" + what + " '" + name + "' does not exist", what + "s are " + String.join(", ", known));
+                404, "unknown " + what + " '" + name + "'", what + "s are " + String.join(", ", known));
     }
 
     /// Right request, wrong moment.
