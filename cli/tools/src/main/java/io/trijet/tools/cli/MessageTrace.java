@@ -55,7 +55,7 @@ record MessageTrace(FoundMessage message, boolean safe, List<Copy> nodes, List<M
             boolean isOnDisk = told.flatMap(ReplicaAccount::flushed)
                     .filter(end -> position < end)
                     .isPresent();
-            return isOnDisk ? "on its disk, as the leader knows; does not answer" : "is not responding";
+            return isOnDisk ? "on its disk, as the leader knows; does not answer" : "does not answer";
         }
     }
 

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 /// The nodes of a cluster, discovered through the lab or, if there is none, by querying their HTTP ports.
 record Nodes(Connections connections) {
     private static final Duration QUICK = Duration.ofMillis(1_500);
-    private static final String SILENT = "is not responding";
+    private static final String SILENT = "does not answer";
 
     /// The lab's own view; empty if nothing answers at its URL, or a node does, and where a configuration says
     /// which nodes are meant.
@@ -108,7 +108,7 @@ record Nodes(Connections connections) {
         if (file.isPresent())
             return new Failure(
                     ExitCode.UNREACHABLE,
-                    "nobody answers: " + asked + ", as configured in " + file.get().path(),
+                    "no response from " + asked + ", as configured in " + file.get().path(),
                     "is the cluster running? Specify another with --cluster");
         return new Failure(
                 ExitCode.UNREACHABLE,

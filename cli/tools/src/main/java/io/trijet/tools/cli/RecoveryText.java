@@ -33,9 +33,9 @@ final class RecoveryText {
     }
 
     private static String state(RecoveryAnswer.SurvivorRow replica) {
-        if (!replica.answers()) return "is not responding";
-        if (!replica.isWhole()) return "responding, incomplete or corrupt";
-        return replica.votes() ? "answers" : "responding, not a voter";
+        if (!replica.answers()) return "does not answer";
+        if (!replica.isWhole()) return "answers, incomplete or corrupt";
+        return replica.votes() ? "answers" : "answers, not a voter";
     }
 
     private static String end(RecoveryAnswer.SurvivorRow replica) {

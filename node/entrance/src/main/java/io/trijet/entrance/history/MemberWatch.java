@@ -33,7 +33,7 @@ public final class MemberWatch {
             now.put(member.node(), isUp);
             if (was == null && !areUp.isEmpty()) note(nowMillis, member.node(), "has joined the cluster");
             else if (was != null && was && !isUp)
-                note(nowMillis - member.silentMillis(), member.node(), "is not responding");
+                note(nowMillis - member.silentMillis(), member.node(), "does not answer");
             else if (was != null && !was && isUp) note(nowMillis, member.node(), "answers again");
         }
         for (var node : areUp.keySet()) if (!now.containsKey(node)) note(nowMillis, node, "has left the cluster");

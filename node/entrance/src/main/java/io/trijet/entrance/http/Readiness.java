@@ -34,7 +34,7 @@ final class Readiness {
         if (known.drained()) return List.of("the node was drained: restart it to serve clients again");
         if (trouble.isPresent() && known.shutBecause().isEmpty()) return List.of(trouble.get());
         var reasons = new ArrayList<String>();
-        known.shutBecause().ifPresent(why -> reasons.add("clients are rejected: " + why));
+        known.shutBecause().ifPresent(why -> reasons.add("clients are refused: " + why));
         for (var shard : known.shards()) reason(shard.replication(), leaderless).ifPresent(reasons::add);
         if (reasons.isEmpty() && !known.serving())
             return List.of("the node does not serve clients while it is starting, catching up or stopping: wait");
