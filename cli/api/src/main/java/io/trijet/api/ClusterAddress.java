@@ -32,6 +32,6 @@ public sealed interface ClusterAddress {
             return new NameServers(String.join(";", parts));
         if (!text.isBlank() && Files.exists(Path.of(text))) return new ConfigFile(Path.of(text));
         throw new IllegalArgumentException(
-                "expected a URL (http://mq1:8071), name servers (mq1:9876,mq2:9876) or an existing" + " configuration file");
+                "expected a URL (http://mq1:8071), name servers" + " (mq1:9876,mq2:9876) or an existing configuration file");
     }
 }

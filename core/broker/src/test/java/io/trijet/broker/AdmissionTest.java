@@ -72,7 +72,7 @@ final class AdmissionTest {
                 .stallUntil(cluster.world.nanos() + Duration.ofSeconds(8).toNanos());
         new TestClient(cluster, cluster.node(0)).sendMessage("T", 0, "stuck", MessageProperties.NONE);
         cluster.until(() -> heard.size() == 1);
-        assertThat(heard.getFirst()).contains("the disk does not finish writing");
+        assertThat(heard.getFirst()).contains("the disk is not completing writes");
         cluster.until(() -> heard.size() == 2);
         assertThat(heard.getLast()).isEmpty();
     }

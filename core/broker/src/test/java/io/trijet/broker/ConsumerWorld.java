@@ -251,7 +251,7 @@ public final class ConsumerWorld {
     }
 
     public Node leader() {
-        return nodes.stream().filter(Node::leads).findFirst().orElseThrow(() -> new AssertionError("nobody leads"));
+        return nodes.stream().filter(Node::leads).findFirst().orElseThrow(() -> new AssertionError("no leader"));
     }
 
     /// Lets the nodes find each other and everything that was sent become safe.

@@ -151,7 +151,7 @@ final class OffsetTranslator {
         if (told.add(target))
             parts.notes()
                     .accept(
-                            "group " + group + " stays at offset " + offset + " of " + MirrorParts.text(target) + " at the destination: it has not consumed that message at either site. It will receive" + " all later messages, including those it has already consumed at the source");
+                            "group " + group + " stays at offset " + offset + " of " + MirrorParts.text(target) + " at the destination: it has not consumed that message at either site." + " It will receive all later messages, including those it has already consumed at the source");
     }
 
     /// The source queues into which a mirror in the opposite direction may copy the target queue.

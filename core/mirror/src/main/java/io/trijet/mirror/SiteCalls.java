@@ -103,7 +103,7 @@ final class SiteCalls {
         var known = leaders.containsKey(broker) ? Steps.done() : brokerNames();
         return known.thenCompose(_ -> {
             var leader = leaders.get(broker);
-            if (leader == null) throw new SiteException(SiteException.Kind.BUSY, "nobody leads " + broker);
+            if (leader == null) throw new SiteException(SiteException.Kind.BUSY, "no leader for " + broker);
             return Steps.orElse(ask(leader, call, expected, reading), failure -> {
                 if (failure.kind() != SiteException.Kind.NOT_FOUND) leaders.remove(broker, leader);
                 throw failure;

@@ -96,7 +96,7 @@ final class TopicPairing {
         if (!isRefusalTold)
             parts.notes()
                     .accept(
-                            "warning: the destination does not store the queue mapping (" + failure.why() + "). A mirror that starts after either cluster has grown may map the queues differently," + " which reorders messages within a queue");
+                            "warning: the destination does not store the queue mapping (" + failure.why() + "). A mirror that starts after either cluster has grown may map" + " the queues differently, which reorders messages within a queue");
         isRefusalTold = true;
         return completedFuture(false);
     }

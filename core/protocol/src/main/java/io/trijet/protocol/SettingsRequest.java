@@ -59,7 +59,7 @@ public sealed interface SettingsRequest extends Request {
         return SettingScope.parse(text)
                 .orElseThrow(() -> new InvalidRequestException(
                         ResponseCode.INVALID_PARAMETER,
-                        "'" + text + "' has no settings: a scope is written " + SettingScope.FORMS));
+                        "'" + text + "' is not a valid scope: expected " + SettingScope.FORMS));
     }
 
     record ChangeSettings(SettingScope scope, SettingsChange change) implements SettingsRequest {}

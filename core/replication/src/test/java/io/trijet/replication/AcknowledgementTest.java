@@ -164,13 +164,13 @@ final class AcknowledgementTest {
         leader.send(100);
         cluster.run(2_300 * MILLI);
         assertThat(cluster.acked).isEmpty();
-        assertThat(leader.troubles).containsExactly("the disk does not finish writing");
+        assertThat(leader.troubles).containsExactly("the disk is not completing writes");
         assertThat(leader.view().trouble()).isNotEmpty();
         assertThat(leader.count(ReplicationMetric.DISK_STUCK)).isEqualTo(1);
         cluster.run(300 * MILLI);
         var health = cluster.member(1).detector().health(leader.id());
         assertThat(health.state()).isEqualTo(MemberHealth.State.SUSPECT);
-        assertThat(health.reason()).isEqualTo("the disk does not finish writing");
+        assertThat(health.reason()).isEqualTo("the disk is not completing writes");
 
         leader.disk().faults().clear();
         cluster.await("acknowledged once the disk answers", () -> cluster.acked.size() == 1);

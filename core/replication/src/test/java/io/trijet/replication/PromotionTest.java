@@ -318,7 +318,7 @@ final class PromotionTest {
         var cluster = ReplicatedShard.running(15, ReplicationMode.SYNC, 3);
         cluster.member(0).node.pause();
         cluster.member(1).promote(false);
-        assertThat(cluster.promote(1, false)).isEqualTo(new PromoteOutcome.Refused("a promotion is under way"));
+        assertThat(cluster.promote(1, false)).isEqualTo(new PromoteOutcome.Refused("a promotion is already in progress"));
         cluster.await("the first succeeds", () -> cluster.member(1).isLeading());
         cluster.member(0).node.resume();
         cluster.awaitInSync(1);

@@ -153,7 +153,7 @@ final class RaftTest {
         var outcome = cluster.transfer(0, 2);
         assertThat(outcome).isInstanceOf(TransferOutcome.Transferred.class);
         assertThat(cluster.leader()).isEqualTo(2);
-        assertHandedOver(cluster, 2, "it was asked to");
+        assertHandedOver(cluster, 2, "a transfer was requested");
         cluster.sendSafely(2, 3);
         cluster.awaitInSync(2);
         assertThat(cluster.member(1).messageIds()).hasSize(53);

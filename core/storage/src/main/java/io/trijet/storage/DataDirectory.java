@@ -42,7 +42,7 @@ public final class DataDirectory {
     /// What to do about a directory that its node cannot use. True in every mode, and whatever the others are like:
     /// nothing is lost by it.
     public static final String REPLACEMENT =
-            "Delete nothing. If the other nodes are running and have a leader, move this data" + " directory aside, run 'trijet format' and start the node: it replicates their data." + " Otherwise keep the directory, and see recovery.md in the documentation";
+            "Delete nothing. If the other nodes are running and have a leader," + " move this data directory aside, run 'trijet format' and start the node:" + " it replicates their data. Otherwise keep the directory," + " and see recovery.md in the documentation";
 
     private DataDirectory() {}
 
@@ -171,7 +171,7 @@ public final class DataDirectory {
 
     private static void compare(String what, String found, String expected, String hint) throws IOException {
         if (found.equals(expected)) return;
-        throw new IOException("the data directory was formatted for " + what + " " + found + ", but this node is configured for " + expected + hint + ": use another directory, the previous configuration, or --fresh to start over without" + " this data");
+        throw new IOException("the data directory was formatted for " + what + " " + found + ", but this node is configured for " + expected + hint + ": use another directory, the previous configuration, or --fresh to start over without this data");
     }
 
     /// The directory of one shard's log, indexes and checkpoints.

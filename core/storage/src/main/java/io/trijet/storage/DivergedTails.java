@@ -72,7 +72,7 @@ final class DivergedTails {
             if (bytes <= limits.bytes() && count <= limits.count()) break;
             long size = size(disk, kept.file());
             LOG.warn(
-                    "deleting a truncated tail file={}/{} from={} bytes={} why=\"over diverged-bytes={} or" + " diverged-count={}\"",
+                    "deleting a truncated tail file={}/{} from={} bytes={}" + " why=\"over diverged-bytes={} or diverged-count={}\"",
                     DIRECTORY,
                     kept.file(),
                     kept.from(),

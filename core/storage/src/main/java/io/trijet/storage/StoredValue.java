@@ -68,6 +68,6 @@ public final class StoredValue {
     }
 
     private IOException bad(String why) {
-        return new IOException("file " + name + " is damaged: " + why);
+        return new IOException("file " + name + " is corrupt: " + why);
     }
 }

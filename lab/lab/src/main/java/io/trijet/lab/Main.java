@@ -59,14 +59,14 @@ public final class Main {
                 names = "--first-port",
                 paramLabel = "PORT",
                 description =
-                        "use a block of " + PortBlock.SIZE + " ports starting at PORT instead of 8070 (lab, HTTP), 8081 (gRPC), 9876 (name servers)," + " 10911 (brokers)")
+                        "use a block of " + PortBlock.SIZE + " ports starting at PORT instead of 8070 (lab, HTTP)," + " 8081 (gRPC), 9876 (name servers), 10911 (brokers)")
         Optional<Integer> firstPort = Optional.empty();
 
         @Option(
                 names = "--listen",
                 paramLabel = "ADDRESS",
                 description =
-                        "listen address of the lab's HTTP server (default: ${DEFAULT-VALUE}); a non-loopback" + " address requires --users or a token")
+                        "listen address of the lab's HTTP server (default: ${DEFAULT-VALUE});" + " a non-loopback address requires --users or a token")
         String listen = NodePlan.HOST;
 
         @Option(
@@ -238,7 +238,7 @@ public final class Main {
             name = "lab",
             header = "Start the lab without nodes, or demonstrate a classic bug (lab bug 1..5)",
             subcommands = BugCommand.class,
-            description = "Starts the lab without nodes. Build the cluster step by step with the lab's HTTP" + " endpoints.")
+            description = "Starts the lab without nodes. Build the cluster step by step with the lab's HTTP endpoints.")
     static final class Empty implements Callable<Integer> {
         @Mixin
         Place place = new Place();

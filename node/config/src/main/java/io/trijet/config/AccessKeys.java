@@ -25,7 +25,7 @@ public final class AccessKeys {
     static final Key<AccessMode> AUTHENTICATION = new Key<>(
                     "authentication",
                     "disabled",
-                    "disabled, permissive (only log violations) or enforcing (clients need a user with" + " permissions)",
+                    "disabled, permissive (only log violations) or enforcing (clients need a user with permissions)",
                     text -> Keys.choice(AccessMode.class, text))
             .alias("authenticationEnabled", AccessKeys::modeOfSwitch)
             .alias("authorizationEnabled", AccessKeys::modeOfSwitch);
@@ -40,13 +40,13 @@ public final class AccessKeys {
     public static final Key<Optional<Path>> AUDIT_FILE = new Key<>(
                     "audit-file",
                     "",
-                    "separate file for the audit log and denied requests; enables audit-log; rotated daily" + " and at 64 MiB, kept 90 days",
+                    "separate file for the audit log and denied requests;" + " enables audit-log; rotated daily and at 64 MiB, kept 90 days",
                     Keys::path)
             .ofPath();
     static final Key<Set<String>> HTTP_OPEN = new Key<>(
             "http-open",
             "health,metrics",
-            "HTTP routes open to anonymous remote callers when authentication is enforcing: health," + " metrics, or none",
+            "HTTP routes open to anonymous remote callers when" + " authentication is enforcing: health, metrics, or none",
             AccessKeys::pages);
     static final Key<Boolean> HTTP_TRUST_LOCAL = new Key<>(
             "http-trust-local",

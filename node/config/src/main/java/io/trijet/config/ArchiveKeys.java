@@ -26,7 +26,7 @@ final class ArchiveKeys {
     static final Key<Optional<URI>> ARCHIVE = new Key<>(
             "archive",
             "",
-            "tiered storage for topics retained longer than the log: s3://BUCKET/PREFIX or a shared" + " file:///DIRECTORY",
+            "tiered storage for topics retained longer than the log:" + " s3://BUCKET/PREFIX or a shared file:///DIRECTORY",
             ArchiveKeys::place);
     static final Key<String> REGION =
             new Key<>("archive-region", "us-east-1", "region of the bucket", String::strip);
@@ -38,7 +38,7 @@ final class ArchiveKeys {
     static final Key<Addressing> ADDRESSING = new Key<>(
             "archive-addressing",
             "auto",
-            "virtual (BUCKET.HOST; required by Alibaba OSS and Tencent COS), path (HOST/BUCKET) or" + " auto (path only with archive-endpoint)",
+            "virtual (BUCKET.HOST; required by Alibaba OSS and Tencent COS)," + " path (HOST/BUCKET) or auto (path only with archive-endpoint)",
             text -> Keys.choice(Addressing.class, text));
     static final Key<Optional<Path>> TRUST = new Key<>(
                     "archive-trust",

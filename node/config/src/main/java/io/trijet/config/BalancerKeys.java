@@ -22,7 +22,7 @@ final class BalancerKeys {
     static final Key<List<Integer>> PUBLIC_PORTS = new Key<>(
             "public-ports",
             "",
-            "load balancer port per broker name (10911,11011), continued in steps of 100; default:" + " this node's ports",
+            "load balancer port per broker name (10911,11011)," + " continued in steps of 100; default: this node's ports",
             text -> items(text).map(Keys::port).toList());
 
     static final Key<List<AddressRange>> PROXY_PROTOCOL_FROM = new Key<>(
@@ -48,7 +48,7 @@ final class BalancerKeys {
         }
         if (own.size() < shards)
             throw new ConfigException(
-                    "public-host needs a port for each broker name, because clients identify brokers by" + " port: set group-ports to free ports");
+                    "public-host needs a port for each broker name," + " because clients identify brokers by port: set group-ports to free ports");
         var ports = new ArrayList<>(given.isEmpty() ? own : given);
         while (ports.size() < own.size() && ports.getLast() + ClientPorts.STEP <= HIGHEST_PORT)
             ports.add(ports.getLast() + ClientPorts.STEP);

@@ -104,7 +104,7 @@ record ClientPorts(List<Integer> ofShards, List<Integer> spare, List<Vip> vip) {
         for (int port : ports.stream().skip(1).toList()) {
             for (int neighbour : new int[] {port - VIP_STEP, port + VIP_STEP}) {
                 if (!ports.contains(neighbour) && !otherMembers.contains(neighbour)) continue;
-                throw new ConfigException("group-ports has " + port + ", which is 2 away from another broker's port " + neighbour + ": clients that use RocketMQ's VIP channel would confuse them. Choose ports that are not" + " 2 apart, such as group-ports = "
+                throw new ConfigException("group-ports has " + port + ", which is 2 away from another broker's port " + neighbour + ": clients that use RocketMQ's VIP channel would confuse them." + " Choose ports that are not 2 apart, such as group-ports = "
                         + usual(ports.getFirst(), ports.size()).stream()
                                 .skip(1)
                                 .map(String::valueOf)

@@ -16,7 +16,7 @@ public final class ConfigCommand {
     @Command(
             mixinStandardHelpOptions = true,
             description = {
-                "Converts a broker.conf or namesrv.conf of RocketMQ 4 or 5 to a node's configuration" + " file.",
+                "Converts a broker.conf or namesrv.conf of RocketMQ 4 or 5 to a node's configuration file.",
                 "Lines that do not apply become comments with the reason; those that need a decision begin with"
                         + " '# To do:'."
             })

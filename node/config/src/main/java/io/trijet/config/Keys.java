@@ -95,7 +95,7 @@ public final class Keys {
     public static final Key<Optional<List<Integer>>> GROUP_PORTS = key(
             "group-ports",
             "",
-            "client ports of further broker names, including future ones (11011,11111); default:" + " steps of 100; none: share broker-listen",
+            "client ports of further broker names, including future ones (11011,11111);" + " default: steps of 100; none: share broker-listen",
             Keys::ports);
     public static final Key<Boolean> VOTER_CHANGES = key(
             "voter-changes",
@@ -113,7 +113,7 @@ public final class Keys {
     public static final Key<String> GRPC_LISTEN = key(
             "grpc-listen",
             "",
-            "gRPC (version 5) client address, or none; default: broker-listen's host, port 8081 if" + " free",
+            "gRPC (version 5) client address, or none; default: broker-listen's host, port 8081 if free",
             Keys::grpc);
     public static final Key<Optional<Address>> MEMBER_LISTEN =
             key("member-listen", "", "peer address; default: this node's entry in members", Keys::address);
@@ -132,7 +132,7 @@ public final class Keys {
     public static final Key<Optional<Address>> HEALTH_LISTEN = key(
             "health-listen",
             "",
-            "extra address for the status codes of /health/live and /health/ready, without" + " authentication or TLS",
+            "extra address for the status codes of /health/live" + " and /health/ready, without authentication or TLS",
             Keys::address);
     public static final Key<String> BROKER_HOST = key(
                     "broker-host", "", "host advertised to clients; default: broker-listen's host", String::strip)
@@ -157,7 +157,7 @@ public final class Keys {
     public static final Key<Long> COPY_BYTES_PER_SECOND = key(
             "copy-bytes-per-second",
             "32MiB",
-            "catch-up throttle for new replicas under traffic, raised to twice the write rate if" + " lower; 0: unlimited",
+            "catch-up throttle for new replicas under traffic," + " raised to twice the write rate if lower; 0: unlimited",
             Units::bytes);
     public static final Key<Long> SCRUB_BYTES_PER_SECOND = key(
             "scrub-bytes-per-second",

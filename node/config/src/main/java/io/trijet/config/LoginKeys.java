@@ -43,7 +43,7 @@ final class LoginKeys {
     static final Key<RoleMapping> ROLE_MAPPING = new Key<>(
             "oidc-role-mapping",
             "",
-            "roles per claim value (Domain Admins -> operators; org:team -> developers,readers);" + " default: values are role names",
+            "roles per claim value (Domain Admins -> operators;" + " org:team -> developers,readers); default: values are role names",
             RoleMapping::parse);
     static final Key<Optional<Path>> TRUST = new Key<>(
                     "oidc-trust",

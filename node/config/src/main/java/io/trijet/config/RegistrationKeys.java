@@ -56,7 +56,7 @@ final class RegistrationKeys {
         if (nameServers.isEmpty()) return RegistrationSettings.NONE;
         if (shareAddress)
             throw new ConfigException(
-                    "register-with needs an address for each broker name, because name servers identify" + " brokers by address: set group-ports to free ports");
+                    "register-with needs an address for each broker name, because name" + " servers identify brokers by address: set group-ports to free ports");
         var identity = new CallerIdentity(user(values.get(USER_FILE)), tls(values.get(TRUST)), HINT);
         return new RegistrationSettings(nameServers, identity);
     }

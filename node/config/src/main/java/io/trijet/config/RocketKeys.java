@@ -118,7 +118,7 @@ final class RocketKeys {
                 answers,
                 List.of("inSyncReplicas", "minInSyncReplicas", "totalReplicas"),
                 "1",
-                "the mode determines how many replicas hold an acknowledged message: two in sync, a" + " majority in raft");
+                "the mode determines how many replicas hold an" + " acknowledged message: two in sync, a majority in raft");
         refuse(
                 answers,
                 List.of("allAckInSyncStateSet"),
@@ -134,17 +134,17 @@ final class RocketKeys {
                 answers,
                 List.of("aclEnable", "enableAcl", "migrateAuthFromV1Enabled"),
                 "false",
-                "RocketMQ 4's plain_acl.yml is not read: set authentication = enforcing, and create" + " users with createUser and createAcl");
+                "RocketMQ 4's plain_acl.yml is not read: set authentication = enforcing," + " and create users with createUser and createAcl");
         refuse(
                 answers,
                 List.of("initAuthenticationUser"),
                 "",
-                "set first-user-file to a file of mode 600 with the lines 'accessKey: name' and" + " 'secretKey: secret'");
+                "set first-user-file to a file of mode 600 with the" + " lines 'accessKey: name' and 'secretKey: secret'");
         refuse(
                 answers,
                 List.of("rejectTransactionMessage"),
                 "false",
-                "transactional messages are accepted: to reject them on a topic, give it the attribute" + " message.type = NORMAL, and remove this key");
+                "transactional messages are accepted: to reject them on a topic," + " give it the attribute message.type = NORMAL, and remove this key");
         refuse(
                 answers,
                 List.of("rejectPullConsumerEnable"),

@@ -264,7 +264,7 @@ public record ServerConfig(
             boolean isElsewhere =
                     !member.getKey().equals(values.get(Keys.NODE)) && !HostNames.isLoopback(member.getValue());
             if (!isElsewhere) continue;
-            throw new ConfigException("the advertised address " + own + " (" + values.source(Keys.BROKER_LISTEN) + ") is reachable only from this machine, but member " + member.getKey() + " is at " + member.getValue() + ": set broker-listen and namesrv-listen to an address that clients can reach, or set" + " broker-host = " + own.host() + " if all clients run here");
+            throw new ConfigException("the advertised address " + own + " (" + values.source(Keys.BROKER_LISTEN) + ") is reachable only from this machine, but member " + member.getKey() + " is at " + member.getValue() + ": set broker-listen and namesrv-listen to an address" + " that clients can reach, or set broker-host = " + own.host() + " if all clients run here");
         }
     }
 

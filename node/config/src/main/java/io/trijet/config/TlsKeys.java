@@ -27,7 +27,7 @@ public final class TlsKeys {
     static final Key<Optional<TlsMode>> CLIENTS = key(
                     "tls",
                     "",
-                    "client TLS: disabled, permissive (also plaintext) or enforcing; default: permissive" + " with a certificate, else disabled",
+                    "client TLS: disabled, permissive (also plaintext) or enforcing;" + " default: permissive with a certificate, else disabled",
                     TlsKeys::mode)
             .alias("tls.server.mode");
     static final Key<Optional<TlsMode>> MEMBERS = key(

@@ -54,7 +54,7 @@ public final class AccessRule {
                 403,
                 "Unknown host",
                 "'" + name + "' is not a known name of this server",
-                "use its IP address, its machine's host name, or the name in its configuration; behind a" + " proxy a node needs http-public-url"));
+                "use its IP address, its machine's host name, or the name in" + " its configuration; behind a proxy a node needs http-public-url"));
     }
 
     /// Empty if no page of another site sent the request.

@@ -151,7 +151,7 @@ public final class BlockedLoopDetector implements AutoCloseable {
         if (silentMillis <= INTERVAL.toMillis() * 5) return Optional.empty();
         return Optional.of("this node's event loop has not run for " + silentMillis + " ms: "
                 + (isInKernel()
-                        ? "it is waiting for an unresponsive disk; check the file systems that hold its data and" + " its log"
+                        ? "it is waiting for an unresponsive disk; check the file systems that hold its data and its log"
                         : "the machine is overloaded, or the process is hung"));
     }
 

@@ -34,7 +34,7 @@ public final class ClusterSecret {
     /// Reads a file that only its owner may read. All its bytes count, except for white space at the end.
     public static ClusterSecret read(Path file) throws IOException {
         if (!Files.exists(file))
-            throw new IOException("secret file " + file + " does not exist: create it once with 'openssl rand -hex 32', with mode 600, and copy it" + " to every node");
+            throw new IOException("secret file " + file + " does not exist: create it once with 'openssl rand -hex 32'," + " with mode 600, and copy it to every node");
         var bytes = OwnersFile.read("secret file", file).stripTrailing().getBytes(StandardCharsets.ISO_8859_1);
         if (bytes.length < SHORTEST_BYTES) {
             throw new IOException("secret file " + file + " has " + bytes.length + " bytes, but at least " + SHORTEST_BYTES + " are required: fill it with random text, for example from openssl rand -hex 32");
@@ -62,7 +62,7 @@ public final class ClusterSecret {
             for (var part : parts) mac.update(part);
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+            throw new IllegalStateException("every Java platform must support " + ALGORITHM, e);
         }
     }
 

@@ -124,10 +124,10 @@ class HandshakeTest {
         var hello = dialler(SECRET, "c1", 1).hello();
         for (int length = 0; length < hello.length; length++) {
             assertThat(refusal(acceptor(SECRET, 2).step(Arrays.copyOf(hello, length))))
-                    .contains("does not speak the member protocol");
+                    .contains("does not use the member protocol");
         }
         assertThat(refusal(acceptor(SECRET, 2).step("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8))))
-                .contains("does not speak the member protocol");
+                .contains("does not use the member protocol");
         assertThat(refusal(dialler(SECRET, "c1", 1).step(new byte[31]))).contains("wrong length");
     }
 

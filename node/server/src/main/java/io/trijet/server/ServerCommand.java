@@ -38,10 +38,10 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "Set keys in the file, as TRIJET_KEY in the environment (dashes become underscores), or" + " with -D. A flag overrides the environment, which overrides the file. --list-keys" + " describes all keys; those marked [while running] can be changed later with 'trijet" + " config set', which overrides all of these.",
+            "Set keys in the file, as TRIJET_KEY in the environment (dashes become underscores)," + " or with -D. A flag overrides the environment, which overrides the file." + " --list-keys describes all keys; those marked [while running] can be" + " changed later with 'trijet config set', which overrides all of these.",
             "Exit codes: 0 clean shutdown, 70 failure, 78 invalid configuration or data.",
             "",
-            "With --watchdog this process runs the node as a child. It kills the node if its event" + " loop does not respond for about a second (at most once a minute), and restarts it if" + " it dies. It does not restart a node that was asked to stop, that rejects its" + " configuration or data, or that has run for less than 10 s eight times in a row. In" + " those cases, and when the watchdog itself is asked to stop, it exits with the node's" + " exit code. If the watchdog is killed, the node shuts down."
+            "With --watchdog this process runs the node as a child. It kills the node if its" + " event loop does not respond for about a second (at most once a minute)," + " and restarts it if it dies. It does not restart a node that was asked to stop," + " that rejects its configuration or data, or that has run for less than 10 s eight" + " times in a row. In those cases, and when the watchdog itself is asked to stop," + " it exits with the node's exit code. If the watchdog is killed, the node shuts down."
         })
 final class ServerCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
@@ -53,7 +53,7 @@ final class ServerCommand implements Callable<Integer> {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Configuration file (Java properties; accepts the keys of RocketMQ's broker.conf that" + " have the same meaning).")
+            description = "Configuration file (Java properties; accepts the keys" + " of RocketMQ's broker.conf that have the same meaning).")
     private @Nullable Path file;
 
     @Option(names = "-D", paramLabel = "KEY=VALUE", description = "Sets one key.")

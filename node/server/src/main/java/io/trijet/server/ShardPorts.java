@@ -61,7 +61,7 @@ final class ShardPorts {
                         e.getMessage() + ": this is the client port of " + shard + "; set group-ports to free ports, or to none",
                         e);
             LOG.warn(
-                    "clients that use the VIP channel cannot reach {}: {}; set vip-channel = false if no" + " client needs it",
+                    "clients that use the VIP channel cannot reach {}:" + " {}; set vip-channel = false if no client needs it",
                     shard,
                     e.getMessage());
         }

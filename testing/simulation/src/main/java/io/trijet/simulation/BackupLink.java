@@ -100,7 +100,7 @@ final class BackupLink implements SourceNode {
         conditions.travel(isForKept);
         return member.broker()
                 .filter(_ -> member.isServing())
-                .orElseThrow(() -> new IOException("nothing answers at " + address()));
+                .orElseThrow(() -> new IOException("cannot connect to " + address()));
     }
 
     private <T> T ask(String shard, boolean isForKept, BiConsumer<BrokerNode, QueryCaller<T>> request)

@@ -165,7 +165,7 @@ final class SimulatedClient {
             try {
                 incoming.add(bytes, this::answered);
             } catch (MalformedFrameException e) {
-                throw new AssertionError("a broken answer", e);
+                throw new AssertionError("a malformed response", e);
             }
         }
 

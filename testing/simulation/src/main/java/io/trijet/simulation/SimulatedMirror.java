@@ -187,7 +187,7 @@ final class SimulatedMirror {
                 if (!isAlive()) return;
                 if (reply instanceof SimulatedClient.Reply.Answered(var frame)) answer.complete(frame);
                 else
-                    answer.completeExceptionally(new SiteException(SiteException.Kind.UNREACHABLE, to + ": no answer"));
+                    answer.completeExceptionally(new SiteException(SiteException.Kind.UNREACHABLE, to + ": no response"));
             };
             boolean isSend =
                     call.code() == RequestCode.SEND_BATCH_MESSAGE || call.code() == RequestCode.SEND_MESSAGE_V2;

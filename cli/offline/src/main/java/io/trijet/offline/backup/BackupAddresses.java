@@ -53,7 +53,7 @@ final class BackupAddresses {
         var nameServers = variable("NAMESRV_ADDR");
         if (nameServers.isPresent() && localNodes.stream().noneMatch(node -> isAmong(node, nameServers.get())))
             throw new ConfigException(
-                    "NAMESRV_ADDR is " + nameServers.get() + ", which no node on this machine serves: specify the nodes to back up with --url" + " http://HOST:8071, or with -c");
+                    "NAMESRV_ADDR is " + nameServers.get() + ", which no node on this machine serves:" + " specify the nodes to back up with --url http://HOST:8071, or with -c");
         return localNodes;
     }
 

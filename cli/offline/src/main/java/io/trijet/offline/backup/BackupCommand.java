@@ -32,9 +32,9 @@ import picocli.CommandLine.Spec;
         header = "Back up a running cluster to a directory",
         mixinStandardHelpOptions = true,
         description = {
-            "Backs up a running cluster to a directory: messages, topics, consumer groups and" + " offsets.",
-            "If the directory has an earlier or interrupted backup of the cluster, only what is" + " missing is copied. 'trijet restore' creates a new cluster from a backup.",
-            "Exit code 0: the backup is complete. 75: it is incomplete; run the same command to" + " resume. The previous backup remains valid."
+            "Backs up a running cluster to a directory: messages, topics, consumer groups and offsets.",
+            "If the directory has an earlier or interrupted backup of the cluster," + " only what is missing is copied. 'trijet restore' creates a new cluster from a backup.",
+            "Exit code 0: the backup is complete. 75: it is incomplete;" + " run the same command to resume. The previous backup remains valid."
         })
 public final class BackupCommand implements Callable<Integer> {
     private static final int DONE = 0;
@@ -61,14 +61,14 @@ public final class BackupCommand implements Callable<Integer> {
             names = "--url",
             paramLabel = "URL",
             split = ",",
-            description = "HTTP URLs of the nodes; if one is unreachable the others are used (default: from -c or" + " TRIJET_URL, or http://127.0.0.1:8071 to 8073)")
+            description = "HTTP URLs of the nodes; if one is unreachable the others are used (default:" + " from -c or TRIJET_URL, or http://127.0.0.1:8071 to 8073)")
     private List<String> urls = List.of();
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
             description =
-                    "Configuration of this machine's node, for the nodes' addresses and whether they use" + " https (default: /etc/trijet/trijet.conf, if it exists).")
+                    "Configuration of this machine's node, for the nodes' addresses and" + " whether they use https (default: /etc/trijet/trijet.conf, if it exists).")
     private Optional<Path> file = Optional.empty();
 
     @Option(
@@ -82,13 +82,13 @@ public final class BackupCommand implements Callable<Integer> {
             names = "--patience",
             paramLabel = "TIME",
             defaultValue = "60s",
-            description = "How long to wait for a node from which the backup can continue (default:" + " ${DEFAULT-VALUE}).")
+            description = "How long to wait for a node from which the backup can continue (default: ${DEFAULT-VALUE}).")
     private String wait = "60s";
 
     @Option(
             names = "--without-leader",
             description =
-                    "Back up what the nodes have even if a broker name has no leader. The backup may then" + " lack acknowledged messages.")
+                    "Back up what the nodes have even if a broker name has no leader." + " The backup may then lack acknowledged messages.")
     private boolean isLeaderless;
 
     @Override

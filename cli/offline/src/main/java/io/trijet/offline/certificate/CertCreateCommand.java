@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Issues a certificate for a node or a client.",
-            "A node's certificate lists the host names and addresses at which clients reach it. The" + " first call also creates a certificate authority (CA). Its key stays in the directory," + " which should not be on any server. Its certificate, ca.pem, is what clients trust, as" + " do nodes that verify clients (tls-trust).",
+            "A node's certificate lists the host names and addresses at which clients reach it." + " The first call also creates a certificate authority (CA). Its key stays" + " in the directory, which should not be on any server. Its certificate," + " ca.pem, is what clients trust, as do nodes that verify clients (tls-trust).",
             "If your organization has its own CA, get the certificates from there instead."
         })
 final class CertCreateCommand implements Callable<Integer> {

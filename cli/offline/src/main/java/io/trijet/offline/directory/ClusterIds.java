@@ -67,6 +67,6 @@ final class ClusterIds {
     }
 
     private static void tellHidden(IOException why) {
-        System.err.println("trijet: cannot get the id of the running cluster: " + why.getMessage() + ". If this node is rejected when it starts, format it again with --cluster-id and the" + " clusterId from '/v1/node' of a running node");
+        System.err.println("trijet: cannot get the id of the running cluster: " + why.getMessage() + ". If this node is rejected when it starts, format it again with" + " --cluster-id and the clusterId from '/v1/node' of a running node");
     }
 }

@@ -75,7 +75,7 @@ final class NewDirectories {
                         + " nothing was changed");
             var found = DataDirectory.identity(disk);
             if (found.isPresent() && !ClusterForming.isPending(disk)) {
-                throw new ConfigException("data directory " + disk.path() + " is already formatted, as node " + found.get().node() + " of cluster id " + found.get().clusterId() + ": nothing was changed. To replace it, move it aside and keep it until the new one is in" + " sync");
+                throw new ConfigException("data directory " + disk.path() + " is already formatted, as node " + found.get().node() + " of cluster id " + found.get().clusterId() + ": nothing was changed. To replace it, move it aside and keep it until the new one is in sync");
             }
             disks.put(config, disk);
         }

@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
         header = "Prepare the data directory of a new node from a backup",
         mixinStandardHelpOptions = true,
         description = {
-            "Creates a node of a new cluster from a backup. Use it instead of 'trijet format', with" + " an empty data directory.",
-            "Run it on each machine, with the same members and the same backup or a copy of it, then" + " start all nodes."
+            "Creates a node of a new cluster from a backup." + " Use it instead of 'trijet format', with an empty data directory.",
+            "Run it on each machine, with the same members and the" + " same backup or a copy of it, then start all nodes."
         })
 public final class RestoreCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "A directory created by 'trijet backup'.")
@@ -62,7 +62,7 @@ public final class RestoreCommand implements Callable<Integer> {
         var config = ServerConfig.of(values, ClusterIds.derived(values, backup.fingerprint()));
         var running = ClusterIds.running(config, System.getenv());
         if (running.isPresent() && !running.get().equals(config.node().clusterId()))
-            throw new ConfigException("nodes of cluster id " + running.get() + " are running at these addresses. To replace a lost disk in that cluster, use 'trijet" + " format'. To revert to the backup, which lacks everything newer, stop all nodes and" + " keep their data directories");
+            throw new ConfigException("nodes of cluster id " + running.get() + " are running at these addresses. To replace a lost disk in that cluster," + " use 'trijet format'. To revert to the backup," + " which lacks everything newer, stop all nodes and keep their data directories");
         return config;
     }
 }

@@ -70,6 +70,6 @@ final class DiskCheck {
         return Finding.warning(
                 SUBJECT,
                 found,
-                "at 85 % the oldest messages may be deleted, and at 95 % sends are rejected: free disk" + " space");
+                "at 85 % the oldest messages may be deleted, and at 95 % sends are rejected: free disk space");
     }
 }

@@ -63,6 +63,6 @@ final class Examination {
         return Finding.warning(
                 "files",
                 found + ", max-connections needs " + wanted,
-                "run 'ulimit -n 65536' before starting the node; the package's service file already sets" + " it");
+                "run 'ulimit -n 65536' before starting the node; the package's service file already sets it");
     }
 }

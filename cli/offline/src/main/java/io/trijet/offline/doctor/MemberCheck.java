@@ -105,7 +105,7 @@ final class MemberCheck {
             return Optional.of(Finding.warning(
                     "clock",
                     "differs from that of " + name + " by " + skew.toSeconds() + " s",
-                    "run a time service (chrony, systemd-timesyncd) on each machine: message timestamps come" + " from these clocks"));
+                    "run a time service (chrony, systemd-timesyncd) on each machine:" + " message timestamps come from these clocks"));
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }

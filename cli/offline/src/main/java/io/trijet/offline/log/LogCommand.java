@@ -117,7 +117,7 @@ public final class LogCommand {
             name = "messages",
             description = {
                 "Prints every message as a line of JSON, oldest first.",
-                "'trijet send --file' can resend these lines, to recover messages that the cluster has" + " lost but this node still has."
+                "'trijet send --file' can resend these lines," + " to recover messages that the cluster has lost but this node still has."
             },
             mixinStandardHelpOptions = true)
     int messages(
@@ -152,7 +152,7 @@ public final class LogCommand {
     @Command(
             name = "verify",
             description =
-                    "Checks every record and every file of kept messages; exit code 1 if such a file, or a" + " record below the durable position, is corrupt.",
+                    "Checks every record and every file of kept messages; exit code 1 if" + " such a file, or a record below the durable position, is corrupt.",
             mixinStandardHelpOptions = true)
     int verify(@Mixin Which which, @Mixin Format format) throws ConfigException, IOException {
         var place = which.place();
@@ -243,7 +243,7 @@ public final class LogCommand {
         }
         if (format.output == Output.json) System.out.println(JSON.writeValueAsString(rows));
         else
-            System.out.println(Table.of(rows) + rows.size() + " tails, " + bytes + " bytes; a node keeps them up to the limits diverged-count and diverged-bytes, and" + " deletes the oldest first");
+            System.out.println(Table.of(rows) + rows.size() + " tails, " + bytes + " bytes; a node keeps them up to the limits diverged-count" + " and diverged-bytes, and deletes the oldest first");
         return Exit.DONE;
     }
 
@@ -274,8 +274,8 @@ public final class LogCommand {
     @Command(
             name = "accept",
             description = {
-                "Allows a node whose data directory was restored from an older copy to vote again after" + " its next start.",
-                "Use it for a cluster that was restored as a whole from copies taken at different times," + " or whose other members are permanently lost. Otherwise start the other members: the" + " node fetches the missing messages from them."
+                "Allows a node whose data directory was restored from" + " an older copy to vote again after its next start.",
+                "Use it for a cluster that was restored as a whole from copies taken at" + " different times, or whose other members are permanently lost." + " Otherwise start the other members: the node fetches the missing messages from them."
             },
             mixinStandardHelpOptions = true)
     int accept(

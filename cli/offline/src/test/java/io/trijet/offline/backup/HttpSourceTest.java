@@ -98,8 +98,8 @@ class HttpSourceTest {
         var url = "http://127.0.0.1:" + away.getAddress().getPort();
         away.stop(0);
         var source = source(Duration.ofSeconds(1), away);
-        assertThatThrownBy(source::cluster).hasMessage("nothing answers at " + url);
-        assertThat(waits).singleElement().asString().contains("up to 1 s", "nothing answers at " + url);
+        assertThatThrownBy(source::cluster).hasMessage("cannot connect to " + url);
+        assertThat(waits).singleElement().asString().contains("up to 1 s", "cannot connect to " + url);
     }
 
     @Test

@@ -33,7 +33,7 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
             var place = wanted.places().of(Section.USERS, user, UserReader.ROLES);
             PlanCheck.require(Gated.ROLES, limits, place, faults);
             if (roles.size() > UserRules.MAX_ROLES_OF_USER)
-                faults.add(place, "a user has at most " + UserRules.MAX_ROLES_OF_USER + " roles");
+                faults.add(place, "a user can have at most " + UserRules.MAX_ROLES_OF_USER + " roles");
         });
         checkPolicies(faults);
         checkLastSuperUser(faults);
@@ -125,6 +125,6 @@ record AccessCheck(WantedState wanted, PresentState present, Plan plan, CatalogL
         if (guardedSteps > 1)
             faults.add(
                     placeOf(supers.getFirst()),
-                    supers.getFirst() + " would be the first super user, after which only super users may make the other" + " changes: run this command as that user (TRIJET_CREDENTIALS)");
+                    supers.getFirst() + " would be the first super user, after which only super users may make" + " the other changes: run this command as that user (TRIJET_CREDENTIALS)");
     }
 }

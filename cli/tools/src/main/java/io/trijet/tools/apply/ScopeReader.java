@@ -24,7 +24,7 @@ record ScopeReader(Faults faults) {
         if (SettingScope.parse(scope.key()).filter(ScopeReader::hasQuotas).isEmpty())
             faults.add(
                     scope.place(),
-                    "'" + scope.key() + "' is not a quota entity: use user:NAME, client:ID, topic:NAME or group:NAME, with * for" + " any name");
+                    "'" + scope.key() + "' is not a quota entity: use user:NAME, client:ID, topic:NAME or group:NAME, with * for any name");
         var quotas = new TreeMap<String, String>();
         for (var member : scope.value().members("quotas, such as 'in: 1000/s'", faults)) {
             var kind = Arrays.stream(QuotaKind.values())

@@ -36,7 +36,7 @@ record SecretSource(Map<String, String> environment) {
             return Found.of(text, "the secret is empty");
         faults.add(
                 value.place(),
-                "this looks like a placeholder: a secret must be literal text or a single ${NAME}; if" + " the secret really looks like this, pass it in ${NAME}");
+                "this looks like a placeholder: a secret must be literal text or a single ${NAME};" + " if the secret really looks like this, pass it in ${NAME}");
         return Found.NONE;
     }
 

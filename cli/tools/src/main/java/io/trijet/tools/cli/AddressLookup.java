@@ -73,7 +73,7 @@ final class AddressLookup {
                         + advertised
                                 .map(node -> ": " + node.url() + " is unreachable from here, or rejects this user")
                                 .orElse(""),
-                "check --namesrv or NAMESRV_ADDR and TRIJET_CREDENTIALS, or specify a node with --url" + " http://HOST:8071");
+                "check --namesrv or NAMESRV_ADDR and TRIJET_CREDENTIALS," + " or specify a node with --url http://HOST:8071");
     }
 
     private static List<String> advertisedNodes(AdvertisedNode first) throws Failure {

@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
         name = "apply",
         header = "Create topics, groups, users and quotas from a file",
         description = {
-            "Creates and changes topics, consumer groups, users, roles, policies, quotas and" + " settings to match their description in files.",
-            "The command is idempotent: what already matches is left unchanged, and the next run" + " completes an interrupted one. docs/apply.md lists the keys."
+            "Creates and changes topics, consumer groups, users, roles," + " policies, quotas and settings to match their description in files.",
+            "The command is idempotent: what already matches is left unchanged," + " and the next run completes an interrupted one. docs/apply.md lists the keys."
         })
 public final class ApplyCommand implements Callable<Integer> {
     @Mixin
@@ -37,7 +37,7 @@ public final class ApplyCommand implements Callable<Integer> {
             names = {"-f", "--file"},
             required = true,
             paramLabel = "FILE",
-            description = "a YAML file, a directory of .yaml files, or - for standard input; several are merged" + " into one description")
+            description = "a YAML file, a directory of .yaml files," + " or - for standard input; several are merged into one description")
     private List<String> files = List.of();
 
     @Option(names = "--dry-run", description = "only show what would change. Exit code 0: no changes, 1: changes")
@@ -45,7 +45,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Option(
             names = "--prune",
-            description = "also delete what exists in the cluster but not in the files, for each section that the" + " files have")
+            description = "also delete what exists in the cluster but not in the files," + " for each section that the files have")
     private boolean prunes;
 
     @Mixin

@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
         name = "balancer",
         header = "Print an HAProxy configuration for this cluster",
         description = {
-            "Queries every node for its ports, and prints a haproxy.cfg that gives clients one" + " address for the cluster.",
-            "Once HAProxy is running, set the key public-host on the nodes. Ports for future broker" + " names are included; run the command again when nodes are added or removed."
+            "Queries every node for its ports, and prints a haproxy.cfg" + " that gives clients one address for the cluster.",
+            "Once HAProxy is running, set the key public-host on the nodes. Ports for future" + " broker names are included; run the command again when nodes are added or removed."
         })
 public final class BalancerCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -39,7 +39,7 @@ public final class BalancerCommand implements Callable<Integer> {
             names = "--source",
             paramLabel = "ADDRESS",
             description =
-                    "the IP address from which HAProxy connects to the nodes, if proxy-protocol-from" + " requires a particular one")
+                    "the IP address from which HAProxy connects to the nodes," + " if proxy-protocol-from requires a particular one")
     private Optional<String> source = Optional.empty();
 
     record Outcome(String haproxy) {}

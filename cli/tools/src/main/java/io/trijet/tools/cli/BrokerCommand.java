@@ -37,7 +37,7 @@ public final class BrokerCommand {
     @Command(
             description = {
                 "Adds a broker name to the running cluster (mode raft).",
-                "Once all nodes have opened it, it is advertised to consumers, and a minute later to" + " producers. Topics get queues on it, except FIFO topics, whose messages would move to" + " other queues."
+                "Once all nodes have opened it, it is advertised to consumers," + " and a minute later to producers. Topics get queues on it," + " except FIFO topics, whose messages would move to other queues."
             })
     int add(
             @Mixin NodesContext context,
@@ -69,13 +69,13 @@ public final class BrokerCommand {
         return new Failure(
                 ExitCode.REFUSED,
                 name + why + ", so it is not advertised to clients",
-                "trijet status shows what is wrong; once that is fixed, the addition continues without" + " this command");
+                "trijet status shows what is wrong; once that is fixed," + " the addition continues without this command");
     }
 
     @Command(
             description = {
                 "Closes a broker name to producers, which then send to the others.",
-                "Consumers can still read its messages until retention deletes them. This is meant for" + " the first broker name of a large cluster, of which every node has a replica. The keys" + " that FIFO topics have on it move to other queues."
+                "Consumers can still read its messages until retention deletes them." + " This is meant for the first broker name of a large cluster, of which every" + " node has a replica. The keys that FIFO topics have on it move to other queues."
             })
     int close(
             @Mixin NodesContext context, @Mixin Confirmation confirmation, @Parameters(paramLabel = "NAME") String name)

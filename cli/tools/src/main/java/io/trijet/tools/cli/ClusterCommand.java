@@ -28,7 +28,7 @@ public final class ClusterCommand {
     @Command(
             description = {
                 "Restarts all nodes of a raft cluster, one by one. Needs the lab.",
-                "For each node, it transfers leadership, waits until clients have moved to the other" + " nodes (at most 35 s: they poll their routes every 30 s), restarts the node and waits" + " until it has caught up. Progress goes to standard error."
+                "For each node, it transfers leadership, waits until clients have moved to" + " the other nodes (at most 35 s: they poll their routes every 30 s)," + " restarts the node and waits until it has caught up. Progress goes to standard error."
             })
     int restart(
             @Mixin NodesContext context,
@@ -41,7 +41,7 @@ public final class ClusterCommand {
                 .orElseThrow(() -> new Failure(
                         ExitCode.UNREACHABLE,
                         "no lab is responding at " + context.connections.lab.url() + ", and only the lab can start nodes",
-                        "specify the lab with --url; on real machines, run trijet node drain NODE and restart" + " the service, one node at a time"));
+                        "specify the lab with --url; on real machines," + " run trijet node drain NODE and restart the service, one node at a time"));
         var mode = lab.mode().orElse("");
         if (!mode.equals("raft"))
             throw new Failure(

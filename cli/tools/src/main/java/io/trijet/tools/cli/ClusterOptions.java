@@ -16,7 +16,7 @@ class ClusterOptions {
             names = "--cluster",
             paramLabel = "ADDRESS",
             converter = AddressConverter.class,
-            description = "the cluster: a node's URL, name servers such as mq1:9876,mq2:9876, or a node's" + " configuration file (default: TRIJET_URL, /etc/trijet/trijet.conf, NAMESRV_ADDR, or" + " this machine)")
+            description = "the cluster: a node's URL, name servers such as mq1:9876,mq2:9876," + " or a node's configuration file (default: TRIJET_URL," + " /etc/trijet/trijet.conf, NAMESRV_ADDR, or this machine)")
     private Optional<ClusterAddress> cluster = Optional.empty();
 
     @Option(

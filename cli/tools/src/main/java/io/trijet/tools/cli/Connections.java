@@ -164,7 +164,7 @@ public final class Connections extends ClusterOptions {
         if (isOwn) return file;
         throw new Failure(
                 ExitCode.USAGE,
-                "this command works on the data directory of this machine's node, but another address" + " was specified",
+                "this command works on the data directory of this" + " machine's node, but another address was specified",
                 "run it on a node of that cluster, or confirm this one with -c "
                         + file.get().path());
     }

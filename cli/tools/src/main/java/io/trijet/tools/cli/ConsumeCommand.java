@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "consume",
         header = "Consume messages",
-        description = "Consumes messages through the official client as consumer group GROUP, and commits its" + " offsets.")
+        description = "Consumes messages through the official client as consumer group GROUP, and commits its offsets.")
 public final class ConsumeCommand implements Callable<Integer> {
     private static final long POLL_MILLIS = 500;
     private static final Duration CONNECT = Duration.ofSeconds(3);

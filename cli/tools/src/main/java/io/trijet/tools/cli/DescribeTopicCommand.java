@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /// `trijet topic describe`: a topic's retained messages, producers and consumers.
 @Command(
         name = "describe",
-        description = "Shows a topic's retained messages, its producers with their rates, and its consumer" + " groups.")
+        description = "Shows a topic's retained messages, its producers with their rates, and its consumer groups.")
 final class DescribeTopicCommand implements Callable<Integer> {
     @Mixin
     private final NodesContext context = new NodesContext();

@@ -66,7 +66,7 @@ public final class GroupCommand {
                 names = "--max-retries",
                 paramLabel = "COUNT",
                 description =
-                        "how often a failed message is retried before it is dead-lettered; push consumers of the" + " remoting protocol use their own maxReconsumeTimes")
+                        "how often a failed message is retried before it is dead-lettered;" + " push consumers of the remoting protocol use their own maxReconsumeTimes")
         private @Nullable Integer maxRetries;
 
         @Option(
@@ -74,7 +74,7 @@ public final class GroupCommand {
                 paramLabel = "TIME",
                 split = ",",
                 description =
-                        "the delay before each retry, such as 1s,10s,5m; the last one is repeated; 'default'" + " uses the cluster's delays")
+                        "the delay before each retry, such as 1s,10s,5m;" + " the last one is repeated; 'default' uses the cluster's delays")
         private List<String> delays = new ArrayList<>();
 
         boolean isEmpty() {
@@ -96,7 +96,7 @@ public final class GroupCommand {
 
     @Command(
             description =
-                    "Creates a group with default settings. With options, an existing group is updated and" + " keeps its other settings.")
+                    "Creates a group with default settings. With options," + " an existing group is updated and keeps its other settings.")
     int create(@Mixin BrokerContext context, @Parameters(paramLabel = GROUP) String group, @Mixin GroupOptions options)
             throws Failure {
         var fresh = options.changed(GroupConfig.named(group));
@@ -106,7 +106,7 @@ public final class GroupCommand {
         return context.done(Map.of("created", group), "group " + group + " is ready");
     }
 
-    @Command(description = "Deletes a group.")
+    @Command(description = "Deletes a consumer group.")
     int delete(
             @Mixin BrokerContext context,
             @Parameters(paramLabel = GROUP) String group,
@@ -118,7 +118,7 @@ public final class GroupCommand {
 
     @Command(
             description =
-                    "Shows why a group is lagging: the cause, rates, clients with their subscriptions, and" + " the owner of each queue.")
+                    "Shows why a group is lagging: the cause, rates," + " clients with their subscriptions, and the owner of each queue.")
     int describe(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
             throws Failure, InterruptedException {
         var page = ConsoleClient.get(context, "consumer", Map.of("name", group), ConsolePages.ConsumerPage.class);
@@ -126,7 +126,7 @@ public final class GroupCommand {
         return ExitCode.DONE;
     }
 
-    @Command(description = "Stops deliveries to a group. Its consumers stay connected, and finish the messages that" + " they already have.")
+    @Command(description = "Stops deliveries to a group. Its consumers stay connected," + " and finish the messages that they already have.")
     int pause(@Mixin NodesContext context, @Parameters(paramLabel = GROUP) String group)
             throws Failure, InterruptedException {
         return setPaused(context, group, true);

@@ -34,7 +34,7 @@ public final class LeaderCommand {
 
     @Command(
             description =
-                    "Transfers leadership of a broker name to NODE, once NODE has caught up. Exit code 77:" + " rejected; the reason is printed.")
+                    "Transfers leadership of a broker name to NODE, once NODE has caught up." + " Exit code 77: rejected; the reason is printed.")
     int transfer(
             @Mixin NodesContext context,
             @Option(

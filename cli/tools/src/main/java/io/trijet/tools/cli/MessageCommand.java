@@ -63,7 +63,7 @@ public final class MessageCommand {
 
     @Command(
             description =
-                    "Lists up to 20 messages of a topic: the newest, those with an id or a key, or those" + " stored since a time.")
+                    "Lists up to 20 messages of a topic: the newest," + " those with an id or a key, or those stored since a time.")
     int find(@Mixin NodesContext context, @Parameters(paramLabel = "TOPIC") String topic, @ArgGroup @Nullable Mark mark)
             throws Failure, InterruptedException {
         var page = get(context, "messages", (mark == null ? new Mark() : mark).query(topic));
@@ -71,7 +71,7 @@ public final class MessageCommand {
         return print(context, page);
     }
 
-    @Command(description = "Lists the newest dead letters of a consumer group: the messages that exhausted their" + " retries.")
+    @Command(description = "Lists the newest dead letters of a consumer group: the messages that exhausted their retries.")
     int dead(@Mixin NodesContext context, @Parameters(paramLabel = "GROUP") String group)
             throws Failure, InterruptedException {
         var page = get(context, "dead-letters", Map.of(CONSUMER, group));
@@ -81,7 +81,7 @@ public final class MessageCommand {
 
     @Command(
             description = {
-                "Redrives dead letters: only their consumer group receives them again, with the retry" + " count reset.",
+                "Redrives dead letters: only their consumer group" + " receives them again, with the retry count reset.",
                 "Without --id, redrives all that have never been redriven."
             })
     int again(

@@ -54,7 +54,7 @@ final class MessageOptions {
     void check() throws Failure {
         if (messageGroup.isPresent() && delay.isPresent())
             throw new Failure(
-                    ExitCode.USAGE, "a message cannot be both delayed and ordered", "give --message-group or --delay");
+                    ExitCode.USAGE, "a message cannot be both delayed and ordered", "specify --message-group or --delay");
         if (messageGroup.isPresent() && !isText(messageGroup.get()))
             throw new Failure(ExitCode.USAGE, "--message-group is empty, or contains a separator character", "");
         for (var property : properties.entrySet()) {

@@ -32,8 +32,8 @@ import picocli.CommandLine.Option;
         name = "mirror",
         header = "Copy topics to another cluster, until stopped",
         description = {
-            "Copies messages and consumer group offsets from a running cluster to another, until it" + " is stopped.",
-            "Either cluster may be Trijet or RocketMQ. Two mirrors may run in opposite directions: a" + " mirrored message is never copied back.",
+            "Copies messages and consumer group offsets from a" + " running cluster to another, until it is stopped.",
+            "Either cluster may be Trijet or RocketMQ. Two mirrors may run in" + " opposite directions: a mirrored message is never copied back.",
             "After a restart the mirror resumes where it stopped. docs/mirror.md has the details."
         })
 public final class MirrorCommand implements Callable<Integer> {
@@ -53,7 +53,7 @@ public final class MirrorCommand implements Callable<Integer> {
     @Option(
             names = "--topics",
             paramLabel = "NAMES",
-            description = "topic names, with * as a wildcard, separated by commas (default: all except system" + " topics)")
+            description = "topic names, with * as a wildcard, separated by commas (default: all except system topics)")
     private String topics = "*";
 
     @Option(

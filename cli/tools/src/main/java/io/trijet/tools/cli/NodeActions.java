@@ -22,10 +22,10 @@ import picocli.CommandLine.Parameters;
 public final class NodeActions {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration MAX_LINGER = Duration.ofMinutes(2);
-    private static final String LINGER = "the maximum time to wait for clients, which poll their routes every 30 s, to move to" + " other nodes (up to 120s; default: 35s)";
+    private static final String LINGER = "the maximum time to wait for clients, which poll their routes" + " every 30 s, to move to other nodes (up to 120s; default: 35s)";
 
     private static final String NEW = "for example mq4@10.0.0.4:10912 mq5@10.0.0.5:10912";
-    private static final String COPIES = "the replication factor of each broker name: 3, 5, 7 or all; 3 tolerates one failure, 5" + " two (default: 3 for a cluster of up to three nodes, otherwise unchanged)";
+    private static final String COPIES = "the replication factor of each broker name: 3, 5, 7 or all; 3 tolerates one failure," + " 5 two (default: 3 for a cluster of up to three nodes, otherwise unchanged)";
     private static final String ANY = "for example mq4 mq5; they may be dead";
     private static final String OWN = "for example n1 (default: this machine's node, if there is only one)";
 
@@ -71,15 +71,15 @@ public final class NodeActions {
                 .toList();
         var text = new StringBuilder(node + " is drained: stop it now; it serves clients again after a restart");
         for (var one : moved)
-            text.append("\ngroup " + one.group())
-                    .append(one.leader().isEmpty() ? ": no leader yet" : ": " + one.leader() + " leads");
+            text.append("\nbroker name " + one.group())
+                    .append(one.leader().isEmpty() ? ": no leader yet" : ": " + one.leader() + " is the leader");
         return context.done(new Outcome(node, true, moved), text.toString());
     }
 
     @Command(
             description = {
                 "Adds nodes to the running cluster (mode raft).",
-                "Specify each node with the address at which the others reach it. Start the nodes first," + " so that a disk that is too small is rejected. They take over their share of the" + " replicas, and broker names are added for them to lead."
+                "Specify each node with the address at which the others reach it." + " Start the nodes first, so that a disk that is too small is rejected." + " They take over their share of the replicas, and broker names are added for them to lead."
             })
     int add(
             @Mixin VoterWish wish,
@@ -93,7 +93,7 @@ public final class NodeActions {
     @Command(
             description = {
                 "Removes nodes from the cluster (mode raft).",
-                "They no longer vote or lead, and no acknowledgement waits for them. They can then be" + " shut down permanently."
+                "They no longer vote or lead, and no acknowledgement" + " waits for them. They can then be shut down permanently."
             })
     int remove(
             @Mixin VoterWish wish,
@@ -119,7 +119,7 @@ public final class NodeActions {
     @Command(
             description = {
                 "Sets the replication factor: 3, 5, 7 or all (mode raft).",
-                "If the replication factor is below the number of nodes, adding nodes adds storage" + " capacity. The first broker name, which also stores the topics and users, stays on all" + " nodes."
+                "If the replication factor is below the number of nodes, adding nodes adds storage capacity." + " The first broker name, which also stores the topics and users, stays on all nodes."
             })
     int copies(@Mixin VoterWish wish, @Parameters(paramLabel = "COPIES", description = "3, 5, 7 or all") String copies)
             throws Failure, InterruptedException {
@@ -136,7 +136,7 @@ public final class NodeActions {
     @Command(
             description = {
                 "Assigns nodes to racks: sets of nodes that can fail together.",
-                "The replicas of a broker name that is not on all nodes ('node copies') are placed in" + " different racks where possible."
+                "The replicas of a broker name that is not on all nodes ('node" + " copies') are placed in different racks where possible."
             })
     int rack(
             @Mixin VoterWish wish,
@@ -150,7 +150,7 @@ public final class NodeActions {
             name = "confirm-clock",
             description = {
                 "Confirms that the wall clock of a node is correct.",
-                "A node that cannot compare its clock with another's does not know whether time has" + " passed or the clock was set forward. Until the clock is confirmed, it delays the" + " deletion of messages by that amount. Rejected if the clock differs from those of most" + " other nodes."
+                "A node that cannot compare its clock with another's does not know whether time has passed" + " or the clock was set forward. Until the clock is confirmed, it delays the deletion of" + " messages by that amount. Rejected if the clock differs from those of most other nodes."
             })
     int confirmClock(
             @Mixin NodesContext context, @Parameters(paramLabel = "NODE", description = "for example n1") String node)

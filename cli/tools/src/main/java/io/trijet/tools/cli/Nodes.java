@@ -103,7 +103,7 @@ record Nodes(Connections connections) {
         if (connections.hasGivenAddress())
             return new Failure(
                     ExitCode.UNREACHABLE,
-                    "nobody answers: " + asked,
+                    "no node is responding: " + asked,
                     "start a cluster (in a checkout: ./trijet up), or specify another with --cluster");
         if (file.isPresent())
             return new Failure(

@@ -26,13 +26,13 @@ final class OldClusterOptions extends CommandContext {
             names = "--from",
             paramLabel = "HOST:9876;...",
             description =
-                    "all name servers that the old cluster's clients use (default: from register-with and" + " foreign-brokers in the node's configuration)")
+                    "all name servers that the old cluster's clients use (default:" + " from register-with and foreign-brokers in the node's configuration)")
     private Optional<String> from = Optional.empty();
 
     @Option(
             names = "--from-user-file",
             paramLabel = "FILE",
-            description = "file with the accessKey and secretKey of a super user of the old cluster, if it has" + " users")
+            description = "file with the accessKey and secretKey of a super user of the old cluster, if it has users")
     private Optional<Path> userFile = Optional.empty();
 
     @Option(

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "promote",
         header = "Make a node the leader (modes async and sync)",
-        description = "Makes NODE the leader. Fails with exit code 77 if acknowledged messages would be lost," + " unless --accept-data-loss is given.")
+        description = "Makes NODE the leader. Fails with exit code 77 if acknowledged" + " messages would be lost, unless --accept-data-loss is given.")
 public final class PromoteCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
@@ -51,7 +51,7 @@ public final class PromoteCommand implements Callable<Integer> {
 
         private String loss() {
             if (lostBytes < 0 || lostMessages < 0)
-                return "the loss of acknowledged messages is unknown while the former leader is unreachable:" + " trijet verify counts it";
+                return "the loss of acknowledged messages is unknown while the" + " former leader is unreachable: trijet verify counts it";
             if (lostBytes == 0 && lostMessages == 0) return "nothing was lost";
             return "lost: " + lostMessages + " messages, " + lostBytes + " bytes";
         }

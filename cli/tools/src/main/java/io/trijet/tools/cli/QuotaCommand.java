@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         name = "quota",
         header = "Limit what users, clients, topics and groups may send and receive",
         description = {
-            "Lists and changes the quotas that limit how much users, clients, topics and consumer" + " groups may send and receive.",
+            "Lists and changes the quotas that limit how much users," + " clients, topics and consumer groups may send and receive.",
             "Rate limits apply per broker name, connection limits per node."
         })
 public final class QuotaCommand {

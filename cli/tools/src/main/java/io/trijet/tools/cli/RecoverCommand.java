@@ -20,9 +20,9 @@ import picocli.CommandLine.Option;
         name = "recover",
         header = "Force recovery after a majority of the replicas is lost (mode raft)",
         description = {
-            "For each broker name without a majority, the node with the most complete log becomes" + " the leader on its own, and the others join it as they come back. The command first" + " shows which replicas respond and what may be lost.",
-            "Shut down the lost nodes first, or keep clients away from them: if they are still" + " running, they acknowledge messages that end up in diverged/.",
-            "Exit code 0: every broker name has a leader, possibly from an earlier run; 77:" + " rejected, or none needs recovery; 75: try again; 1: one was recovered, but another" + " still has no leader."
+            "For each broker name without a majority, the node with the most complete" + " log becomes the leader on its own, and the others join it as they come back." + " The command first shows which replicas respond and what may be lost.",
+            "Shut down the lost nodes first, or keep clients away from them:" + " if they are still running, they acknowledge messages that end up in diverged/.",
+            "Exit code 0: every broker name has a leader, possibly from an" + " earlier run; 77: rejected, or none needs recovery; 75:" + " try again; 1: one was recovered, but another still has no leader."
         })
 public final class RecoverCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(35);

@@ -64,7 +64,7 @@ final class RecoveryText {
                 lines.add(result.brokerName() + " was NOT recovered, run this again: " + result.why());
         }
         lines.add(
-                "The other nodes may still be running behind a partition. Messages that they acknowledge" + " there are saved in diverged/ when they come back, and can be resent: see zones.md." + " Start or replace them soon, to have more than one replica.");
+                "The other nodes may still be running behind a partition. Messages that they" + " acknowledge there are saved in diverged/ when they come back, and can be resent:" + " see zones.md. Start or replace them soon, to have more than one replica.");
         return String.join("\n", lines);
     }
 }

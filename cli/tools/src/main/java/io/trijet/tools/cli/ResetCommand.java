@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reset",
         description =
-                "Resets a group's offsets to the start, the end, a time or an offset, after a preview of" + " what it will skip or receive again. Its consumers may keep running.")
+                "Resets a group's offsets to the start, the end, a time or an offset," + " after a preview of what it will skip or receive again. Its consumers may keep running.")
 final class ResetCommand implements Callable<Integer> {
     @Mixin
     private final NodesContext context = new NodesContext();
@@ -62,7 +62,7 @@ final class ResetCommand implements Callable<Integer> {
         @Option(
                 names = "--to-time",
                 paramLabel = "TIME",
-                description = "the first message stored since this time: 2026-01-31T12:00:00Z, or 30m for 30 minutes" + " ago")
+                description = "the first message stored since this time: 2026-01-31T12:00:00Z, or 30m for 30 minutes ago")
         private Optional<String> time = Optional.empty();
 
         @Option(names = "--to-offset", paramLabel = "N", description = "this offset in each queue")

@@ -17,7 +17,7 @@ final class RoutePollOption {
             defaultValue = "30s",
             converter = UnitOptions.TimeOrSeconds.class,
             description =
-                    "how often clients poll their routes: the longest pollNameServerInterval of any client" + " (default: ${DEFAULT-VALUE})")
+                    "how often clients poll their routes:" + " the longest pollNameServerInterval of any client (default: ${DEFAULT-VALUE})")
     private Duration interval = Duration.ofSeconds(30);
 
     /// After this time no client sends by an earlier route.

@@ -29,8 +29,8 @@ import picocli.CommandLine.Option;
         name = "send",
         header = "Send messages",
         description = {
-            "Sends messages through the official client. Exit code 0: all were acknowledged, 1: some" + " were not.",
-            "'trijet send TOPIC' without --body, --body-file or --count sends each line of standard" + " input, and stops at the first that is not acknowledged."
+            "Sends messages through the official client." + " Exit code 0: all were acknowledged, 1: some were not.",
+            "'trijet send TOPIC' without --body, --body-file or --count sends each" + " line of standard input, and stops at the first that is not acknowledged."
         })
 public final class SendCommand implements Callable<Integer> {
     /// The client's own 3 seconds run from its first look for a route: on a busy machine a process that has just
@@ -50,7 +50,7 @@ public final class SendCommand implements Callable<Integer> {
             names = "--file",
             paramLabel = "FILE",
             description =
-                    "resend the messages that 'trijet log messages' wrote to this file; stops at the first" + " that is not accepted")
+                    "resend the messages that 'trijet log messages' wrote" + " to this file; stops at the first that is not accepted")
     private Optional<Path> file = Optional.empty();
 
     @Option(names = "--skip", paramLabel = "LINES", description = "skip this many lines of the file")

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "config",
         header = "Show and change settings; convert a RocketMQ broker.conf",
         description = "Shows and changes the configuration of running nodes.",
-        footer = {"", "'trijet config convert broker.conf' converts a RocketMQ configuration file into one for" + " a node."})
+        footer = {"", "'trijet config convert broker.conf' converts a RocketMQ configuration file into one for a node."})
 public final class SettingsCommand {
     /// A change waits for a leader and for every live node.
     private static final Duration PATIENCE = Duration.ofSeconds(35);
@@ -37,9 +37,9 @@ public final class SettingsCommand {
 
     @Command(
             description = {
-                "Sets keys for all nodes or for one. They take effect at once, and apply until they are" + " unset.",
-                "A node's value overrides the cluster's, which overrides the node's file. 'config show'" + " shows which keys can be changed.",
-                "Shortening the retention reports how many messages it deletes, and asks for" + " confirmation on a terminal."
+                "Sets keys for all nodes or for one. They take effect at once, and apply until they are unset.",
+                "A node's value overrides the cluster's, which overrides the" + " node's file. 'config show' shows which keys can be changed.",
+                "Shortening the retention reports how many messages it deletes," + " and asks for confirmation on a terminal."
             })
     int set(
             @Mixin NodesContext context,
@@ -84,7 +84,7 @@ public final class SettingsCommand {
     @Command(
             description = {
                 "Shows a node's current configuration, and the source of each value.",
-                "FROM is default, file, environment or flag for values from the node's start, and" + " cluster or node for values set at runtime."
+                "FROM is default, file, environment or flag for values from the" + " node's start, and cluster or node for values set at runtime."
             })
     int show(
             @Mixin NodesContext context,

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         header = "Show leaders, in-sync replicas and replication lag",
-        description = "Shows the leaders, the in-sync replicas and the replication lag. Exit code 0: healthy," + " 1: unhealthy, 69: no node responds.")
+        description = "Shows the leaders, the in-sync replicas and the replication lag." + " Exit code 0: healthy, 1: unhealthy, 69: no node responds.")
 public final class StatusCommand implements Callable<Integer> {
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
@@ -28,7 +28,7 @@ public final class StatusCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "1s",
             converter = UnitOptions.TimeOrMillis.class,
-            description = "time between updates, such as 5s; a bare number is milliseconds (default:" + " ${DEFAULT-VALUE})")
+            description = "time between updates, such as 5s; a bare number is milliseconds (default: ${DEFAULT-VALUE})")
     private Duration interval = Duration.ofSeconds(1);
 
     @Option(names = "--exit-when-healthy", description = "with --watch: exit with 0 as soon as the cluster is healthy")

@@ -30,12 +30,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "takeover",
         header = "Take over the clients of a running RocketMQ cluster",
-        description = "Migrates the clients of a running Apache RocketMQ cluster to this one: docs/migrate.md" + " has the steps.")
+        description = "Migrates the clients of a running Apache RocketMQ" + " cluster to this one: docs/migrate.md has the steps.")
 public final class TakeoverCommand {
     private static final String BROKER = "BROKER";
     private static final String IGNORE = "consumer groups that are no longer needed";
 
-    @Command(description = "Shows what the old cluster has, how each item is migrated, and what is still pending" + " there. Changes nothing.")
+    @Command(description = "Shows what the old cluster has, how each item is migrated," + " and what is still pending there. Changes nothing.")
     int plan(@Mixin OldClusterOptions context) throws Failure {
         var reader = context.readerAlone();
         var plan = TakeoverPlan.of(reader, reader.ours().isEmpty() ? Optional.empty() : Optional.of(context.own()));
@@ -61,7 +61,7 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Creates the old cluster's users, groups, settings and topics in this cluster. Can be" + " repeated: existing ones stay unchanged.",
+                "Creates the old cluster's users, groups, settings and topics in" + " this cluster. Can be repeated: existing ones stay unchanged.",
                 "Ordered topics stay closed in this cluster until trijet takeover move."
             })
     int copy(
@@ -98,7 +98,7 @@ public final class TakeoverCommand {
             @Option(
                             names = "--pause",
                             description =
-                                    "let sends to the topic fail for up to 35 s, which preserves order even if a key has" + " several producers")
+                                    "let sends to the topic fail for up to 35 s," + " which preserves order even if a key has several producers")
                     boolean pauses,
             @Option(names = "--ignore", split = ",", paramLabel = "GROUP", description = IGNORE) Set<String> ignored)
             throws Failure, InterruptedException {
@@ -107,7 +107,7 @@ public final class TakeoverCommand {
         return context.done(Map.of("moved", topic), "topic " + topic + " has moved");
     }
 
-    @Command(description = "Closes an old broker to producers, which move elsewhere within 30 s. Consumers keep" + " reading from it.")
+    @Command(description = "Closes an old broker to producers," + " which move elsewhere within 30 s. Consumers keep reading from it.")
     int close(
             @Mixin OldClusterOptions context,
             @Parameters(paramLabel = BROKER) String broker,
@@ -143,7 +143,7 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Rolls back: directs producers to the old brokers only. Consumers keep reading from this" + " cluster. Topics that were moved stay here."
+                "Rolls back: directs producers to the old brokers only." + " Consumers keep reading from this cluster. Topics that were moved stay here."
             })
     int back(
             @Mixin OldClusterOptions context,
@@ -160,7 +160,7 @@ public final class TakeoverCommand {
 
     @Command(
             description = {
-                "Keeps an old broker closed to producers and shows what is left on it, until it is" + " drained and can be shut down.",
+                "Keeps an old broker closed to producers and shows what" + " is left on it, until it is drained and can be shut down.",
                 "After trijet takeover back, it shows the same for a broker name of this cluster."
             })
     int watch(
@@ -198,7 +198,7 @@ public final class TakeoverCommand {
 
     @Command(
             name = "dead-letters",
-            description = "Copies the old brokers' dead letters into the same topics of this cluster. Can be" + " repeated.")
+            description = "Copies the old brokers' dead letters into the same topics of this cluster. Can be repeated.")
     int deadLetters(@Mixin OldClusterOptions context) throws Failure {
         var copied = new DeadLetterCopy(context.reader(), context.own(), context.output::tell).run();
         return context.done(

@@ -33,12 +33,12 @@ import picocli.CommandLine.Parameters;
 public final class TopicCommand {
     private static final String TOPIC = "TOPIC";
     private static final String QUEUES =
-            "the number of queues on each broker name; if it is reduced, the other queues stay" + " readable (default: 8, or the current number)";
+            "the number of queues on each broker name; if it is reduced," + " the other queues stay readable (default: 8, or the current number)";
     private static final int NEW_QUEUES = 8;
     private static final String RETENTION =
-            "how long its messages are retained, such as 12h or 30d; default: the retention of the" + " nodes' log";
+            "how long its messages are retained, such as 12h or 30d; default: the retention of the nodes' log";
     private static final String SIZE =
-            "the space that its messages may use on each broker name, such as 10GiB; the oldest are" + " deleted first; default: unlimited";
+            "the space that its messages may use on each broker name," + " such as 10GiB; the oldest are deleted first; default: unlimited";
     private static final String EVERYWHERE = "also create an existing topic on the broker names that lack it";
 
     @Command(description = "Lists all topics with their queues.")
@@ -90,7 +90,7 @@ public final class TopicCommand {
         @Option(
                 names = "--type",
                 paramLabel = "TYPE",
-                description = "the message type that version 5 clients may send: ${COMPLETION-CANDIDATES} (default:" + " all except priorities)")
+                description = "the message type that version 5 clients may send:" + " ${COMPLETION-CANDIDATES} (default: all except priorities)")
         private Optional<Type> type = Optional.empty();
 
         enum Type {

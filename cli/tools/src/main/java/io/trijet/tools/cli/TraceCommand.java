@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "trace",
         description = {
             "Traces a message by the id or key that its producer knows.",
-            "Shows which nodes have it, whether it is safe, and which consumer groups received it. A" + " message that was sent twice is shown twice. Exit code 1: not found."
+            "Shows which nodes have it, whether it is safe, and which consumer groups received it." + " A message that was sent twice is shown twice. Exit code 1: not found."
         })
 final class TraceCommand implements Callable<Integer> {
 

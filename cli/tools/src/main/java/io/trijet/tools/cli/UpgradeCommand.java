@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
         name = "upgrade",
         header = "Show the nodes' versions; finish an upgrade",
         description = {
-            "Shows the version of each node. Exit code 0: nothing is left to do, 1: the upgrade is" + " not finished.",
-            "With --finish the cluster starts using the features that only the new version supports." + " Until then it can be rolled back to the previous version, node by node; afterwards" + " nodes of that version are rejected."
+            "Shows the version of each node. Exit code 0:" + " nothing is left to do, 1: the upgrade is not finished.",
+            "With --finish the cluster starts using the features that only the new" + " version supports. Until then it can be rolled back to the previous version," + " node by node; afterwards nodes of that version are rejected."
         })
 public final class UpgradeCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "verify",
         header = "Compare every acknowledged message with every replica",
-        description = "Compares every acknowledged message with every live replica. Exit code 0: all are" + " present, 1: some are lost or replicas differ.")
+        description = "Compares every acknowledged message with every live replica." + " Exit code 0: all are present, 1: some are lost or replicas differ.")
 public final class VerifyCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofMinutes(30);
 

@@ -40,7 +40,7 @@ final class VoterWish {
             paramLabel = "TIME",
             defaultValue = "35s",
             converter = UnitOptions.TimeOrSeconds.class,
-            description = "how long leaving nodes keep forwarding the requests of clients with old routes" + " (default: ${DEFAULT-VALUE})")
+            description = "how long leaving nodes keep forwarding the requests of" + " clients with old routes (default: ${DEFAULT-VALUE})")
     private Duration linger = Duration.ofSeconds(35);
 
     /// `changed` is false after a dry run.
@@ -60,7 +60,7 @@ final class VoterWish {
             var kept = new StringBuilder("each broker name is replicated on " + nodes(copies));
             for (var group :
                     api.get("/v1/voters", ClusterVoters.class, PATIENCE).groups())
-                kept.append("\ngroup ").append(group.group()).append(": ").append(text(group.voters()));
+                kept.append("\nbroker name ").append(group.group()).append(": ").append(text(group.voters()));
             return context.done(new Outcome(true, before.wanted()), kept.toString());
         }
     }
@@ -136,7 +136,7 @@ final class VoterWish {
 
     private static String sharing(List<String> voters, int copies) {
         if (copies == 0 || copies >= voters.size()) return "";
-        return "\neach broker name is replicated on " + nodes(copies) + " (trijet node copies)\nunless add-broker-names-after is 0s, the cluster gets one broker" + " name per node: open their ports to clients, each 100 above the previous one" + " (group-ports)";
+        return "\neach broker name is replicated on " + nodes(copies) + " (trijet node copies)\nunless add-broker-names-after is 0s, the cluster gets one broker" + " name per node: open their ports to clients, each 100 above the previous one (group-ports)";
     }
 
     /// A node that has left forwards nothing, and clients ask for routes every 30 s.

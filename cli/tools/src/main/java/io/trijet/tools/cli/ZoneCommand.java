@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         name = "zone",
         header = "Acknowledge in one zone while the other is down, and return to two",
         description =
-                "For clusters with ack-zones = 2. Each node stores this setting separately, so repeat" + " the command for nodes that were down.")
+                "For clusters with ack-zones = 2. Each node stores this setting" + " separately, so repeat the command for nodes that were down.")
 public final class ZoneCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(35);
 
@@ -36,7 +36,7 @@ public final class ZoneCommand {
 
     @Command(
             description = {
-                "Lets leaders acknowledge messages that only their own zone has. If that zone is also" + " lost, these messages are lost.",
+                "Lets leaders acknowledge messages that only their own zone has." + " If that zone is also lost, these messages are lost.",
                 "Exit code 0: every node that responds is relaxed."
             })
     int relax(@Mixin NodesContext context) throws Failure, InterruptedException {
@@ -53,7 +53,7 @@ public final class ZoneCommand {
 
     @Command(
             description = {
-                "Makes leaders wait for two zones again. Rejected while any broker name lacks in-sync" + " replicas in two zones.",
+                "Makes leaders wait for two zones again. Rejected while" + " any broker name lacks in-sync replicas in two zones.",
                 "Exit code 0: every node enforces it; 1: some may still be relaxed."
             })
     int enforce(

@@ -37,7 +37,7 @@ public record BrokerGate(RemoteCluster cluster, String broker) {
                     ExitCode.REFUSED,
                     "producers of these topics have no broker other than " + broker + ", or their keys would move to other queues: "
                             + String.join(", ", stranded),
-                    "trijet takeover copy creates them in this cluster, trijet takeover move TOPIC moves an" + " ordered topic, and --unused TOPIC skips a topic without producers");
+                    "trijet takeover copy creates them in this cluster, trijet takeover move TOPIC" + " moves an ordered topic, and --unused TOPIC skips a topic without producers");
         wipe();
     }
 

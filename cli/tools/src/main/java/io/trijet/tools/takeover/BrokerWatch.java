@@ -55,7 +55,7 @@ public record BrokerWatch(
                     ExitCode.REFUSED,
                     gate.broker() + " is open to producers" + (isOwn ? " of " + String.join(", ", open) : ""),
                     isOwn
-                            ? "trijet takeover back closes it, except for topics that have moved or exist only in this" + " cluster"
+                            ? "trijet takeover back closes it, except for topics that have moved or exist only in this cluster"
                             : "trijet takeover close " + gate.broker());
         long emptySince = System.nanoTime();
         long settledAt =

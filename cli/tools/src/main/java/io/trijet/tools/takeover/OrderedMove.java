@@ -148,7 +148,7 @@ public final class OrderedMove {
         while (System.nanoTime() - since < routesLast.toNanos()) {
             Thread.sleep(LOOK);
             if (isChangedOver(here)) continue;
-            progress.accept("a name server directed producers of " + topic + " to the old brokers again: it is being corrected, but messages sent meanwhile may be" + " out of order");
+            progress.accept("a name server directed producers of " + topic + " to the old brokers again: it is being corrected," + " but messages sent meanwhile may be out of order");
             changeOver(here);
             since = System.nanoTime();
         }

@@ -72,7 +72,7 @@ final class TakeoverRules {
                     Verdict.DIFFERS,
                     "topic",
                     topic.name(),
-                    "ordered: move it separately with trijet takeover move " + topic.name() + " --pause. Sends to it then fail for up to 35 s. Without --pause no send fails, but" + " order is preserved only if each key has one producer");
+                    "ordered: move it separately with trijet takeover move " + topic.name() + " --pause. Sends to it then fail for up to 35 s. Without --pause no send fails," + " but order is preserved only if each key has one producer");
         return new Finding(Verdict.WORKS, "topic", topic.name(), topic.writeQueues() + " queues on each broker name");
     }
 

@@ -100,14 +100,14 @@ public record ClusterAdmin(List<Address> nameServers, CallerIdentity caller) {
         if (address == null)
             throw new Failure(
                     ExitCode.TRY_AGAIN,
-                    "nobody leads " + broker.brokerName(),
+                    "no leader for " + broker.brokerName(),
                     "restart its leader, or choose another with trijet promote NODE");
         return Address.parse(address);
     }
 
     private Address leaderOf(String broker) throws Failure {
         var leader = leaders().get(broker);
-        if (leader == null) throw new Failure(ExitCode.TRY_AGAIN, "nobody leads " + broker, "try again in a moment");
+        if (leader == null) throw new Failure(ExitCode.TRY_AGAIN, "no leader for " + broker, "try again in a moment");
         return leader;
     }
 

@@ -82,7 +82,7 @@ public final class OwnCredentials {
             throw new Failure(
                     ExitCode.USAGE,
                     "the credentials in the environment cannot be used: " + Holder.OWN.trouble,
-                    "TRIJET_CREDENTIALS must name a file with the lines 'accessKey: name' and 'secretKey:" + " secret'");
+                    "TRIJET_CREDENTIALS must name a file with the lines 'accessKey: name' and 'secretKey: secret'");
     }
 
     /// False if this process is nobody.

@@ -61,8 +61,8 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         }
         throw new Failure(
                 ExitCode.UNREACHABLE,
-                "nobody answers (" + String.join("; ", troubles) + ")",
-                "is the cluster up, and can this machine reach it? Specify it with --cluster, --namesrv" + " or NAMESRV_ADDR");
+                "no server is responding (" + String.join("; ", troubles) + ")",
+                "is the cluster up, and can this machine reach it?" + " Specify it with --cluster, --namesrv or NAMESRV_ADDR");
     }
 
     /// The answer of that node, if it is a success.
@@ -76,7 +76,7 @@ public record Requests(CallerIdentity caller, Duration patience, int tries) {
         // RocketMQ's code and words for a user that does not exist.
         return String.valueOf(answer.remark()).contains("is not exist")
                 ? "trijet user list shows the users"
-                : "specify an authorized user: TRIJET_CREDENTIALS=FILE with the lines 'accessKey: ...' and" + " 'secretKey: ...'";
+                : "specify an authorized user: TRIJET_CREDENTIALS=FILE" + " with the lines 'accessKey: ...' and 'secretKey: ...'";
     }
 
     private static int exitCodeFor(int responseCode) {

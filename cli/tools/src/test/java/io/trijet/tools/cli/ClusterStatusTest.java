@@ -102,7 +102,7 @@ final class ClusterStatusTest {
         var leaderless = ClusterStatus.of("", List.of(answer("n1", account("follower", 1024, "null", 90, true))));
         assertThat(leaderless.healthy()).isFalse();
         assertThat(leaderless.mode()).isEqualTo("sync");
-        assertThat(leaderless.toText()).contains("nobody leads").contains("promote");
+        assertThat(leaderless.toText()).contains("no leader").contains("promote");
         var behind = ClusterStatus.of("", List.of(answer("n0", account("leader", 1, "\"n0\"", 100, false))));
         assertThat(behind.healthy()).isFalse();
         var silent = ClusterStatus.of(

@@ -45,7 +45,7 @@ class NodesTest {
         var mq1 = node("mq1", "http://192.0.2.1:8071");
         var mq2 = node("mq2", "http://127.0.0.1:8071");
         assertThat(OwnNode.among(List.of(mq1, mq2))).isEqualTo("mq2");
-        assertThatThrownBy(() -> OwnNode.among(List.of(mq1))).hasMessage("no node answers on this machine");
+        assertThatThrownBy(() -> OwnNode.among(List.of(mq1))).hasMessage("no node is responding on this machine");
         assertThatThrownBy(() -> OwnNode.among(List.of(mq2, node("mq3", "https://localhost:8072"))))
                 .hasMessage("this machine has more than one node: mq2, mq3");
     }

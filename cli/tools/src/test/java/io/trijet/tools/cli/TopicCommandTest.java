@@ -176,7 +176,7 @@ final class TopicCommandTest {
         assertThat(cluster.writes).startsWith(RequestCode.UPDATE_AND_CREATE_TOPIC);
 
         cluster.onEach.remove("broker-b");
-        assertThat(apply(text).out()).isEqualTo("the cluster is as the files say\n");
+        assertThat(apply(text).out()).isEqualTo("the cluster matches the files\n");
         assertThat(apply("topics: { t: { queues: 9 } }").err()).contains("about 12 % of its keys");
         assertThat(cluster.onEach).containsOnlyKeys("broker-a");
     }

@@ -87,7 +87,7 @@ public final class FirstUser implements Feature {
             why = "this user has a different secret";
         if (!why.isEmpty() && !why.equals(unused))
             LOG.warn(
-                    "first-user-file is ignored name={} reason=\"{}\": set a new secret with 'trijet user" + " secret', or with 'trijet user recover' if the old one is lost",
+                    "first-user-file is ignored name={} reason=\"{}\": set a new secret with" + " 'trijet user secret', or with 'trijet user recover' if the old one is lost",
                     first.user(),
                     why);
         unused = why;

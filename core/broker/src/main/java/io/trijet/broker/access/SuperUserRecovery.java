@@ -88,7 +88,7 @@ public final class SuperUserRecovery implements Feature {
                 wanted = user;
             }
             case SuperUserFile.Taken _ ->
-                write(new SuperUserFile.Refused("the node stopped before it knew the outcome: try the secret, and repeat the recovery if" + " it is rejected"));
+                write(new SuperUserFile.Refused("the node stopped before it knew the outcome:" + " try the secret, and repeat the recovery if it is rejected"));
             case SuperUserFile.Refused(var why) -> {
                 if (!text.startsWith(SuperUserFile.REFUSED)) write(new SuperUserFile.Refused(why));
             }

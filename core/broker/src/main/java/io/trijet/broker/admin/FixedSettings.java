@@ -21,6 +21,6 @@ public final class FixedSettings implements Feature {
     private static void refuse(Exchange exchange) {
         exchange.refuse(
                 ResponseCode.NO_PERMISSION,
-                "a name server uses the settings of its node: use 'trijet config set' or" + " updateBrokerConfig");
+                "a name server uses the settings of its node: use 'trijet config set' or updateBrokerConfig");
     }
 }

@@ -66,7 +66,7 @@ public final class FailoverSource implements ClusterSource {
             case ConfirmedEnd.Unsupported() -> OptionalLong.empty();
             case ConfirmedEnd.NoLeader() ->
                 throw new IOException(
-                        node.address() + " cannot reach a leader of " + shard + ", so it may lack acknowledged messages: start the nodes that are down, or copy what it" + " has with --without-leader");
+                        node.address() + " cannot reach a leader of " + shard + ", so it may lack acknowledged messages: start the nodes" + " that are down, or copy what it has with --without-leader");
         });
     }
 
@@ -75,7 +75,7 @@ public final class FailoverSource implements ClusterSource {
         return ask(node -> {
             var extent = node.extent(shard, end);
             if (extent.safeEnd() < end)
-                throw new IOException(node.address() + " has " + shard + " up to position " + extent.safeEnd() + ", but this backup up to " + end + ": start the nodes that are down; if a promotion discarded messages, back up to an empty" + " directory");
+                throw new IOException(node.address() + " has " + shard + " up to position " + extent.safeEnd() + ", but this backup up to " + end + ": start the nodes that are down; if a promotion" + " discarded messages, back up to an empty directory");
             return extent;
         });
     }

@@ -62,7 +62,7 @@ public final class Restore implements NodeDirectory.Contents {
     public static BackupManifest manifestOf(Disk backup) throws IOException {
         return BackupManifest.read(backup)
                 .orElseThrow(() ->
-                        new IOException("the directory has no complete backup: run 'trijet backup' to create one or to resume an" + " interrupted one"));
+                        new IOException("the directory has no complete backup:" + " run 'trijet backup' to create one or to resume an interrupted one"));
     }
 
     @Override

@@ -69,14 +69,14 @@ final class ShardBackup {
         }
         if (kept.archivedBytes() > 0)
             progress.note(
-                    Math.ceilDiv(kept.archivedBytes(), 1 << 20) + " MiB of " + shard + " are in the archive only: a restore needs the archive, which keeps them until" + " archive-grace after their retention ends");
+                    Math.ceilDiv(kept.archivedBytes(), 1 << 20) + " MiB of " + shard + " are in the archive only: a restore needs the archive," + " which keeps them until archive-grace after their retention ends");
         return done(start, OptionalLong.of(state.position()), kept.numbers());
     }
 
     private BackupManifest.Shard done(long start, OptionalLong state, List<Long> keptFiles) throws IOException {
         if (!isConfirmed)
             progress.note(
-                    "no leader has confirmed the end of " + shard + ": the backup has what the node had, which may be incomplete; leaders confirm the end" + " after 'trijet upgrade --finish', unless --without-leader is given");
+                    "no leader has confirmed the end of " + shard + ": the backup has what the node had, which may be incomplete; leaders confirm" + " the end after 'trijet upgrade --finish', unless --without-leader is given");
         log.force();
         var last = log.last();
         return new BackupManifest.Shard(shard, start, last.position(), last.term(), state, Optional.of(keptFiles));

@@ -246,7 +246,7 @@ public final class ClusterForming {
             waitsFor = "the cluster is not formed yet: the configuration of " + different + " lists members other than " + members + ": use the same list on every node";
         else if (!missing.isEmpty())
             waitsFor =
-                    "the cluster is not formed yet: " + missing + " cannot be reached. Run 'trijet format' and 'trijet server' there too, with the same" + " members, cluster and secret-file. If this directory replaces a lost one and the other" + " nodes are already running, run 'trijet format' here again with --cluster-id ID, where" + " ID is clusterId in /v1/node of any of them; this directory holds no messages yet";
+                    "the cluster is not formed yet: " + missing + " cannot be reached. Run 'trijet format' and 'trijet server' there too, with the same" + " members, cluster and secret-file. If this directory replaces a lost one and the other" + " nodes are already running, run 'trijet format' here again with --cluster-id ID," + " where ID is clusterId in /v1/node of any of them; this directory holds no messages yet";
         else waitsFor = "the cluster is being formed: wait";
     }
 

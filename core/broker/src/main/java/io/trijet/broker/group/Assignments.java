@@ -109,7 +109,7 @@ public final class Assignments implements Feature {
     private void setMode(CatalogRequest.SetRequestMode request, Exchange exchange) {
         var setting = request.setting();
         if (Names.isRetryTopic(setting.topic())) {
-            exchange.refuse(ResponseCode.NO_PERMISSION, "the request mode of a retry topic cannot be set: it follows that of its group's other" + " topics");
+            exchange.refuse(ResponseCode.NO_PERMISSION, "the request mode of a retry topic cannot be set: it follows that of its group's other topics");
         } else if (topics.onEach(setting.topic()).isEmpty()) {
             exchange.refuse(ResponseCode.TOPIC_NOT_EXIST, "topic does not exist: " + setting.topic());
         } else {

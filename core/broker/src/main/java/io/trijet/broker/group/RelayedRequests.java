@@ -107,7 +107,7 @@ public final class RelayedRequests implements Feature {
     private static void refuseMessage(AdminRequest.ConsumeDirectly request, Exchange exchange) {
         exchange.refuse(
                 ResponseCode.SYSTEM_ERROR,
-                "message does not exist: " + request.messageId().orElse(""));
+                "message not found: " + request.messageId().orElse(""));
     }
 
     private void relay(Connection consumer, Push push, Exchange exchange) {

@@ -76,7 +76,7 @@ public final class ClusterMembers implements Feature {
 
     private static Optional<String> told(Optional<Frame> answer) {
         if (answer.isEmpty())
-            return Optional.of("the leader of the first broker name did not respond in time: check whether the nodes" + " are changing, and try again if not");
+            return Optional.of("the leader of the first broker name did not respond in time:" + " check whether the nodes are changing, and try again if not");
         boolean isDone = answer.get().code() == ResponseCode.SUCCESS;
         return isDone
                 ? Optional.empty()

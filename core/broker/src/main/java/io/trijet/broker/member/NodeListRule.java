@@ -148,7 +148,7 @@ public final class NodeListRule {
 
     private static Optional<String> size(NodeList next) {
         if (next.nodes().size() > NodeConfig.MAX_MEMBERS)
-            return Optional.of("a cluster can have " + NodeConfig.MAX_MEMBERS + " nodes over its lifetime, and this one has reached that limit: replace a node under its" + " existing name");
+            return Optional.of("a cluster can have " + NodeConfig.MAX_MEMBERS + " nodes over its lifetime, and this one has reached" + " that limit: replace a node under its existing name");
         int names = next.present().stream()
                 .mapToInt(listed -> listed.node().name().length())
                 .sum();
@@ -175,11 +175,11 @@ public final class NodeListRule {
     private static Optional<String> voters(NodeList next) {
         int count = next.with(Role.VOTER).size();
         if (count > VotingConfiguration.MAX_VOTERS && next.placement().copies() == 0)
-            return Optional.of("with more than " + VotingConfiguration.MAX_VOTERS + " nodes, not every node can hold every replica: first set the replication factor, for" + " example with 'trijet node copies 3'");
+            return Optional.of("with more than " + VotingConfiguration.MAX_VOTERS + " nodes, not every node can hold every replica: first set the" + " replication factor, for example with 'trijet node copies 3'");
         if (count == 0) return Optional.of("at least one node must vote");
         if (count == 2)
             return Optional.of(
-                    "two voters tolerate no failure, like a single one, and each message would wait for" + " both: choose one, or at least three");
+                    "two voters tolerate no failure, like a single one," + " and each message would wait for both: choose one, or at least three");
         return Optional.empty();
     }
 }

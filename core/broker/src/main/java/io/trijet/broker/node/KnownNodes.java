@@ -142,7 +142,7 @@ public final class KnownNodes {
         }
         remember(list);
         if (!goesOnFrom(list)) {
-            refuse("this node started with members that differ from the cluster's, and has now learned the" + " correct ones: restart it");
+            refuse("this node started with members that differ from the cluster's," + " and has now learned the correct ones: restart it");
             return;
         }
         config.nodes().become(list);

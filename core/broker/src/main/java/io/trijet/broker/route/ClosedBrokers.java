@@ -59,7 +59,7 @@ final class ClosedBrokers {
         if (isLast) {
             exchange.refuse(
                     ResponseCode.NO_PERMISSION,
-                    "broker name " + broker + " is the only one that producers can send to. To stop a node, first transfer its" + " leadership: trijet node drain NODE; to close a topic: updateTopicPerm");
+                    "broker name " + broker + " is the only one that producers can send to. To stop a node, first transfer" + " its leadership: trijet node drain NODE; to close a topic: updateTopicPerm");
             return;
         }
         change(broker, "wipeTopicCount", new StateChange.KeyValuePut(NAMESPACE, broker, "closed"), exchange);

@@ -243,7 +243,7 @@ public final class SendRules {
             if (priorityQueue(properties, batch.topic()).orElse(batch.queueId()) != batch.queueId())
                 return new Illegal(
                         RefusedSends.Reason.PRIORITY,
-                        "a batch is stored in one queue, which does not match this message's priority: send it" + " alone");
+                        "a batch is stored in one queue, which does not match this message's priority: send it alone");
             illegal = unsupported(properties);
             if (illegal != null) return illegal;
         }

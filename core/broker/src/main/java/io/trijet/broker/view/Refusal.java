@@ -41,12 +41,12 @@ public record Refusal(Kind kind, String why) {
         if (damaged > 0)
             found.add(new Refusal(
                     Kind.SOME_PULLS,
-                    damaged + " corrupt ranges of the log are not served by this node until they are repaired from" + " another node"));
+                    damaged + " corrupt ranges of the log are not served by this node until they are repaired from another node"));
         int files = log.damagedRanges().size() - damaged;
         if (files > 0)
             found.add(new Refusal(
                     Kind.SOME_PULLS,
-                    files + " kept files are corrupt: their unreadable messages are not served by this node until" + " they are repaired"));
+                    files + " kept files are corrupt: their unreadable messages" + " are not served by this node until they are repaired"));
         return List.copyOf(found);
     }
 }

@@ -79,7 +79,7 @@ final class AdmissionRuleTest {
 
     private static Facts facts(String look) {
         return look.equals("t")
-                ? new Facts(3, 3, "", "the disk does not finish writing")
+                ? new Facts(3, 3, "", "the disk is not completing writes")
                 : new Facts(3, Integer.parseInt(look), "n1 is DOWN (silent)", "");
     }
 
@@ -90,7 +90,7 @@ final class AdmissionRuleTest {
         assertThat(next.shutBecause()).isEqualTo("no majority: 1 of 3 nodes are alive, n1 is DOWN (silent)");
         assertThat(AdmissionRule.next(next, facts("t"), STEP_NANOS, AdmissionDelays.standard())
                         .shutBecause())
-                .isEqualTo("the disk does not finish writing");
+                .isEqualTo("the disk is not completing writes");
     }
 
     @Test

@@ -93,7 +93,7 @@ class BackupRunTest {
     void an_interrupted_backup_is_not_taken_for_whole_and_is_continued() throws Exception {
         cluster.grow(20);
         cluster.failAfter(5);
-        assertThatThrownBy(this::backUp).hasMessageContaining("no node answers");
+        assertThatThrownBy(this::backUp).hasMessageContaining("no node is responding");
         assertThatThrownBy(() -> Restore.manifestOf(backup())).hasMessageContaining("no whole backup");
         cluster.failAfter(5);
         backUp();
@@ -156,7 +156,7 @@ class BackupRunTest {
     void an_interrupted_copy_of_messages_that_the_cluster_gave_up_is_begun_anew() throws Exception {
         cluster.grow(20);
         cluster.failAfter(8);
-        assertThatThrownBy(this::backUp).hasMessageContaining("no node answers");
+        assertThatThrownBy(this::backUp).hasMessageContaining("no node is responding");
         cluster.failAfter(Integer.MAX_VALUE);
         cluster.promoteWith(4);
         cluster.grow(16);

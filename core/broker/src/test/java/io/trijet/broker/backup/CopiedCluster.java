@@ -104,7 +104,7 @@ class CopiedCluster implements ClusterSource, AutoCloseable {
 
     @Override
     public Optional<MemorySegment> records(String group, long from) throws IOException {
-        if (readable-- == 0) throw new IOException("no node answers");
+        if (readable-- == 0) throw new IOException("no node is responding");
         var change = beforeRead;
         beforeRead = () -> {};
         change.run();

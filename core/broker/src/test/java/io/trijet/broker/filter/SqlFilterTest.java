@@ -68,7 +68,7 @@ final class SqlFilterTest {
                     """)
     void a_refusal_says_where_the_fault_is(String filter, int character, String why) {
         assertThat(SqlFilter.parse(filter))
-                .isEqualTo(new Parsed.Bad("the SQL filter is wrong at character " + character + ": " + why));
+                .isEqualTo(new Parsed.Bad("invalid SQL filter at character " + character + ": " + why));
     }
 
     @Test

@@ -180,7 +180,7 @@ public final class ConfigurationHistory {
             // Nobody else is ever given the number of one that has left.
             if (!name.isEmpty() && !told.isEmpty() && !name.equals(told))
                 throw new IOException(
-                        "the cluster numbers its members " + found.names() + ", but this node numbers them " + own + ": list 'members' in the same order as on the other nodes. If nodes were added on both" + " sides of a forced recovery, give this node a new data directory");
+                        "the cluster numbers its members " + found.names() + ", but this node numbers them " + own + ": list 'members' in the same order as on the other nodes. If nodes were" + " added on both sides of a forced recovery, give this node a new data directory");
         }
         return found;
     }

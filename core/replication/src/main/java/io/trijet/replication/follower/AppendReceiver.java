@@ -153,7 +153,7 @@ public final class AppendReceiver {
         var mine = common.position() == log.end() ? log.lastPoint() : log.pointAt(common.position());
         if (mine.equals(common)) return true;
         parts.meter().add(ReplicationMetric.CHAIN_MISMATCHES, 1);
-        context.fail(new IOException("the log of " + from + " has " + common + " where this log has " + mine + ": either the same term was written twice or one of the logs is damaged. 'trijet log" + " verify' shows which. " + DataDirectory.REPLACEMENT));
+        context.fail(new IOException("the log of " + from + " has " + common + " where this log has " + mine + ": either the same term was written twice or one of" + " the logs is damaged. 'trijet log verify' shows which. " + DataDirectory.REPLACEMENT));
         return false;
     }
 
@@ -173,7 +173,7 @@ public final class AppendReceiver {
         if (isAllowed) return true;
         parts.meter().add(ReplicationMetric.CUTS_REFUSED, 1);
         context.fail(new IOException(
-                from + " is the leader of term " + term + " and asks to truncate this log to " + position + ", but it is safe up to " + safeEnd + ": acknowledged messages would be lost. Keep this data directory, which has them: see" + " recovery.md in the documentation"));
+                from + " is the leader of term " + term + " and asks to truncate this log to " + position + ", but it is safe up to " + safeEnd + ": acknowledged messages would be lost. Keep this data directory," + " which has them: see recovery.md in the documentation"));
         return false;
     }
 

@@ -81,8 +81,8 @@ public final class GenerationExchange {
         var rivals = rivals().keySet();
         return rivals.isEmpty()
                 ? conflicts.firstKey()
-                        + " performed a forced recovery, and this node's disk is too full to join it: free some" + " space"
-                : "this node and " + rivals + " went through independent forced recoveries and have different messages: choose which" + " to keep with 'trijet recover --keep NODE'";
+                        + " performed a forced recovery, and this node's disk is too full to join it: free some space"
+                : "this node and " + rivals + " went through independent forced recoveries and have different messages:" + " choose which to keep with 'trijet recover --keep NODE'";
     }
 
     /// The members that recently reported a rival generation.

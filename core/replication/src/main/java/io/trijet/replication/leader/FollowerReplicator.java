@@ -237,7 +237,7 @@ public final class FollowerReplicator {
     private void snapshot(long link, Optional<HardStateStore.Snapshot> snapshot) {
         if (snapshot.isEmpty()) {
             logger.error(
-                    "broker={} member={} reason=\"its log cannot be continued from position {} and no usable" + " checkpoint exists\" term={}",
+                    "broker={} member={} reason=\"its log cannot be continued" + " from position {} and no usable checkpoint exists\" term={}",
                     parts.shard(),
                     to,
                     parts.local().log().startPosition(),
@@ -302,7 +302,7 @@ public final class FollowerReplicator {
     private void tellCut(Aligned aligned) {
         parts.local().countCut(aligned.cutBytes(), aligned.cutMessages());
         logger.warn(
-                "broker={} member={} rejoined with a divergent tail: bytes={} messages={} kept=diverged/" + " term={}",
+                "broker={} member={} rejoined with a divergent tail: bytes={} messages={} kept=diverged/ term={}",
                 parts.shard(),
                 to,
                 aligned.cutBytes(),

@@ -36,7 +36,7 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
     private static final Logger logger = LoggerFactory.getLogger(FixedLeaderReplication.class);
 
     private static final String ONLY_COPY_DAMAGED =
-            "a part of its log that the other nodes need and never received is damaged, so they" + " cannot catch up. Make one of them the leader with 'trijet promote NODE', which" + " discards only data that no other node has";
+            "a part of its log that the other nodes need and never received is damaged," + " so they cannot catch up. Make one of them the leader with 'trijet" + " promote NODE', which discards only data that no other node has";
 
     private final Log log;
     private boolean hasToldDamage;
@@ -154,18 +154,18 @@ final class FixedLeaderReplication extends ReplicatedMember implements TermTakeo
     }
 
     private String whyNotPromote(boolean acceptDataLoss) {
-        if (isEnded() || isDraining()) return membership.self() + " is ending";
+        if (isEnded() || isDraining()) return membership.self() + " is shutting down";
         if (role() instanceof TermTakeover opening && opening.cause() != Cause.RESTART)
             return "a promotion is already in progress";
         if (!local.state().isHere()) return "this node has not received its broker state yet: promote another node";
         if (!local.isWhole()) return "this node's log is damaged and not repaired yet: promote another node";
         if (!store.remembered().isConfirmed() && !acceptDataLoss)
-            return "this node's disk was replaced or rolled back, and it has not caught up with the other" + " nodes yet: promote another node, or start the missing ones. Only if they are" + " permanently lost: --accept-data-loss discards what this node lacks";
+            return "this node's disk was replaced or rolled back, and it has not caught up with" + " the other nodes yet: promote another node, or start the missing ones." + " Only if they are permanently lost: --accept-data-loss discards what this node lacks";
         var unsure = membership.others().stream()
                 .filter(member -> !rollback.isCompared(member))
                 .toList();
         if (!unsure.isEmpty() && !acceptDataLoss)
-            return "this node is waiting for " + unsure + " to confirm that its disk has not lost data: retry the promotion in a moment. Only if" + " they are permanently lost: --accept-data-loss discards what this node lacks";
+            return "this node is waiting for " + unsure + " to confirm that its disk has not lost data: retry the promotion in a moment." + " Only if they are permanently lost: --accept-data-loss discards what this node lacks";
         return "";
     }
 

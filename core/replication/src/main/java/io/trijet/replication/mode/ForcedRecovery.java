@@ -147,7 +147,7 @@ final class ForcedRecovery {
         boolean hasMore =
                 local.safeEnd() > fork || (told.checkNanos() > 0 && local.log().end() > fork);
         logger.warn(
-                "broker={} joining the forced recovery reported by {} generation={} fork={} end={}" + " safeEnd={} node={}",
+                "broker={} joining the forced recovery reported by" + " {} generation={} fork={} end={} safeEnd={} node={}",
                 member.shard,
                 from,
                 newer.number(),

@@ -111,7 +111,7 @@ final class LeadHandover {
     }
 
     private String whyNot(NodeId to) {
-        if (member.isEnded() || member.isDraining()) return membership.self() + " is ending";
+        if (member.isEnded() || member.isDraining()) return membership.self() + " is shutting down";
         if (membership.numberOf(to) < 0) return to + " is not a member; the members are " + membership.members();
         if (member.detector.yields(to)) return to + " is yielding all leadership: " + member.detector.whyYields(to);
         if (!raft.isLeader())

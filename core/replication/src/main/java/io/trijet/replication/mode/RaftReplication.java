@@ -202,7 +202,7 @@ final class RaftReplication extends ReplicatedMember {
     @Override
     public void promote(boolean acceptDataLoss, Consumer<PromoteOutcome> outcome) {
         outcome.accept(new PromoteOutcome.Refused(
-                "mode raft elects its leader automatically: use 'trijet leader transfer' to choose" + " another one"));
+                "mode raft elects its leader automatically: use 'trijet leader transfer' to choose another one"));
     }
 
     @Override

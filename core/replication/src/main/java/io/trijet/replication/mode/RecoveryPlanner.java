@@ -30,7 +30,7 @@ record RecoveryPlanner(
             case RecoveryRule.Verdict.NoLog() ->
                 without(
                         RecoveryOutcome.Verdict.REFUSED,
-                        "no responding node has an undamaged replica: start a node that has one, or restore a" + " backup");
+                        "no responding node has an undamaged replica: start a node that has one, or restore a backup");
             case RecoveryRule.Verdict.Possible(int number, boolean mayLose) -> {
                 var founder = member.membership.member(number).orElseThrow();
                 var why = mayLose

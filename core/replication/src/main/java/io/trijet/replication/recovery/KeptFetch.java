@@ -183,7 +183,7 @@ public final class KeptFetch {
         end();
         if (backoff.failed(now.range, now.hasTransferred, nowNanos))
             logger.error(
-                    "broker={} damaged={} until={} cannot repair kept messages: no reachable member has" + " them. Start the other members, and delete nothing on this node",
+                    "broker={} damaged={} until={} cannot repair kept messages: no reachable" + " member has them. Start the other members, and delete nothing on this node",
                     parts.shard(),
                     now.range.from(),
                     now.range.to());
@@ -307,7 +307,7 @@ public final class KeptFetch {
                 now.askedNanos = nowNanos;
                 if (!now.isFullTold)
                     logger.error(
-                            "broker={} not enough disk space to fetch the kept messages (retained longer than the" + " log) that this node lacks: free some space node={}",
+                            "broker={} not enough disk space to fetch the kept messages (retained" + " longer than the log) that this node lacks: free some space node={}",
                             parts.shard(),
                             membership.self());
                 now.isFullTold = true;

@@ -158,7 +158,7 @@ public final class RangeRepair {
         missing = isEverybodyHere() ? corruptRange : null;
         tell(
                 corruptRange,
-                "no reachable member has it: start the other members. Delete nothing on this node: it" + " may hold the only replica");
+                "no reachable member has it: start the other members." + " Delete nothing on this node: it may hold the only replica");
         // Until the next time: where their logs begin by now.
         membership.others().forEach(context::greet);
     }

@@ -80,7 +80,7 @@ public final class RollbackDetector {
     public Optional<String> why() {
         if (!runs.isRenamed()) return Optional.empty();
         return Optional.of(
-                "this data directory lacks data that it once acknowledged, as if restored from an older" + " copy: it counts again once it has caught up with a leader. If the other nodes are" + " permanently lost, stop this node and see 'trijet log accept --help'");
+                "this data directory lacks data that it once acknowledged, as if restored from" + " an older copy: it counts again once it has caught up with a leader." + " If the other nodes are permanently lost, stop this node and see 'trijet log accept --help'");
     }
 
     /// A member sent a hello: it receives the state remembered for it before any other processing.
@@ -136,7 +136,7 @@ public final class RollbackDetector {
         }
         parts.meter().add(ReplicationMetric.OLDER_COPIES, 1);
         logger.error(
-                "broker={} data directory is an older copy: it is in run {} and term {} and ends at {}," + " but {} remembers its run {}, term {} and position {} node={}",
+                "broker={} data directory is an older copy: it is in run {} and term {} and" + " ends at {}, but {} remembers its run {}, term {} and position {} node={}",
                 parts.shard(),
                 runs.run(),
                 parts.store().remembered().term(),

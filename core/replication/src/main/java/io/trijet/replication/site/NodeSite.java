@@ -34,7 +34,7 @@ public final class NodeSite implements Sites {
     private static final String RELAXED_FILE = "ONE-ZONE";
 
     private static final String RELAXED_WARNING =
-            "ack-zones = 2 is relaxed on this node, so messages may be stored in only one zone: run" + " 'trijet zone enforce' once another zone is in sync";
+            "ack-zones = 2 is relaxed on this node, so messages may be stored in" + " only one zone: run 'trijet zone enforce' once another zone is in sync";
     private static final Logger LOG = LoggerFactory.getLogger(NodeSite.class);
 
     private static final int HEARTBEATS_IN_A_ROUND = 5;

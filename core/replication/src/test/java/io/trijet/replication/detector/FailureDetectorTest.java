@@ -186,7 +186,7 @@ final class FailureDetectorTest {
         var cluster = ReplicatedShard.running(9, ReplicationMode.ASYNC, 2);
         var health = cluster.member(0).detector().health(new NodeId("n9"));
         assertThat(health.state()).isEqualTo(State.DOWN);
-        assertThat(health.reason()).isEqualTo("it is no member of the cluster");
+        assertThat(health.reason()).isEqualTo("it is not a member of the cluster");
     }
 
     @Test

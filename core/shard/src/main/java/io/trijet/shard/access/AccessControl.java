@@ -100,7 +100,7 @@ public final class AccessControl {
                 && table().users().isEmpty()
                 && level.refusal("users").isEmpty();
         return awaitsFirst
-                ? Optional.of("the cluster has no user yet: the leader of the first broker name creates one from its" + " first-user-file")
+                ? Optional.of("the cluster has no user yet: the leader of the first" + " broker name creates one from its first-user-file")
                 : Optional.empty();
     }
 
@@ -342,7 +342,7 @@ public final class AccessControl {
         if (!user.isEnabled()) return Optional.of("User:" + user.name() + " is disabled.");
         if (!signatures.canOpen(user))
             return Optional.of(
-                    "the secret of User:" + user.name() + " was stored under a different key: start the node with the secret-file used then, or" + " set a new secret");
+                    "the secret of User:" + user.name() + " was stored under a different key: start the node" + " with the secret-file used then, or set a new secret");
         return signatures.find(user, isRight).isPresent() ? Optional.empty() : Optional.of("check signature failed.");
     }
 

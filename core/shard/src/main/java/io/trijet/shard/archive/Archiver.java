@@ -246,7 +246,7 @@ public final class Archiver {
                 if (hasFailed) return;
                 hasFailed = true;
                 logger.warn(
-                        "messages stay on the nodes' disks because the upload to the archive failed: {}" + " broker={} object={}",
+                        "messages stay on the nodes' disks because the upload" + " to the archive failed: {} broker={} object={}",
                         why.getMessage(),
                         context.name(),
                         name);

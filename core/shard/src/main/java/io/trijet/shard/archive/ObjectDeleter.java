@@ -56,7 +56,7 @@ final class ObjectDeleter {
                 delete(archive, object, done);
             } else {
                 logger.info(
-                        "an object of the backed-up cluster is no longer needed here, and is not deleted" + " object={}",
+                        "an object of the backed-up cluster is no longer needed here, and is not deleted object={}",
                         object);
                 done.add(object);
             }

@@ -37,7 +37,7 @@ public enum Limit {
     MAX_PARKED_BYTES(64L << 20, "memory for these requests"),
     ARCHIVE_AFTER(
             4L << 30,
-            "kept messages on a node's disk, per broker name, above which the oldest are stored only" + " in the archive, if there is one"),
+            "kept messages on a node's disk, per broker name," + " above which the oldest are stored only in the archive, if there is one"),
     /// A pull is answered with at most so many messages.
     MAX_PULL_MESSAGES(32, 10_000, ""),
     /// A pull is answered with at most so many bytes, or with one message.

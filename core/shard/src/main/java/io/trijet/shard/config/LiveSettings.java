@@ -73,7 +73,7 @@ public final class LiveSettings {
             now = reader.settings(first, wanted.cluster, wanted.node);
         } catch (IllegalArgumentException e) {
             logger.warn(
-                    "the cluster's settings conflict with this node's configuration file and are ignored" + " reason=\"{}\"",
+                    "the cluster's settings conflict with this node's" + " configuration file and are ignored reason=\"{}\"",
                     e.getMessage());
             return;
         }

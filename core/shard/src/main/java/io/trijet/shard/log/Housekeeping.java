@@ -132,7 +132,7 @@ public final class Housekeeping {
     }
 
     private String refusal() {
-        return "the disk of node " + config.self() + " is " + Math.round(diskUsed * 100) + " % full, so nothing can be stored; free up space outside its data directory, or lower" + " retention";
+        return "the disk of node " + config.self() + " is " + Math.round(diskUsed * 100) + " % full, so nothing can be stored; free up space outside its data directory, or lower retention";
     }
 
     public void everySecond(Runnable chore) {

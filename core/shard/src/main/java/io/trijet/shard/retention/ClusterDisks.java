@@ -62,6 +62,6 @@ public final class ClusterDisks {
         if (disk.usedPermille() >= 10 * limits.refusePercent()) return Optional.empty();
         if (!DiskPressureRule.isTight(limits, disk) || !DiskPressureRule.isFilledByOtherData(limits, disk))
             return Optional.empty();
-        return Optional.of("the disk is " + disk.usedPermille() / 10 + " % full, and " + disk.fixedPermille() / 10 + " % of it is kept messages or other files, so the log is not deleted early; sends are" + " rejected from " + limits.refusePercent() + " % on: free up space, or shorten the retention of topics");
+        return Optional.of("the disk is " + disk.usedPermille() / 10 + " % full, and " + disk.fixedPermille() / 10 + " % of it is kept messages or other files," + " so the log is not deleted early; sends are rejected from " + limits.refusePercent() + " % on: free up space, or shorten the retention of topics");
     }
 }

@@ -27,7 +27,7 @@ final class HalfMessageGate {
         if (isClosed) {
             request.refuse(
                     ResponseCode.SERVICE_NOT_AVAILABLE,
-                    "the node is shutting down and accepts no new transactions; send the message to another" + " broker");
+                    "the node is shutting down and accepts no new transactions; send the message to another broker");
             return false;
         }
         lastAdmittedNanos = OptionalLong.of(request.arrivedNanos());

@@ -68,7 +68,7 @@ public final class StateProposals {
             case NO_REPLICA ->
                 exchange.refuse(
                         ResponseCode.SLAVE_NOT_AVAILABLE,
-                        "changed on this node only: no slave is connected; the change is durable once a slave" + " has it");
+                        "changed on this node only: no slave is connected; the change is durable once a slave has it");
             case REPLICA_TIMEOUT ->
                 exchange.refuse(
                         ResponseCode.FLUSH_SLAVE_TIMEOUT, "changed on this node; no slave confirmed it in time");

@@ -161,7 +161,7 @@ public final class KeptBackup {
     /// False if the file is damaged, or the source has gone on with another one.
     private boolean take(Source source, KeptAsk ask, KeptAnswer.Piece first, LongConsumer copied) throws IOException {
         if (disk.usableBytes() < first.total())
-            throw new IOException("the disk that this is written to is full: make room there");
+            throw new IOException("the destination disk is full: free up space on it");
         disk.delete(KeptExchange.NAME);
         try (var target = disk.create(KeptExchange.NAME, 0)) {
             target.write(0, first.bytes());

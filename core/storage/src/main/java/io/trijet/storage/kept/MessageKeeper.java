@@ -262,7 +262,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
                 context.meter().add(StorageMetric.KEPT_PUT_OFF, 1);
                 if (!isFullTold)
                     LOG.error(
-                            "not enough disk space for messages with a longer retention than the log, so log" + " deletion is paused: free some space, or lower the retention of topics");
+                            "not enough disk space for messages with a longer retention than the log," + " so log deletion is paused: free some space, or lower the retention of topics");
                 isFullTold = true;
                 drop();
             } else if (copy.step(context.clock(), context.clock().nanos() + STEP_NANOS)) {
@@ -289,7 +289,7 @@ public final class MessageKeeper implements KeptExchange.Shard, AutoCloseable {
         // Damage in a kept file was recorded where it was read.
         if (!(damage instanceof ArchivedRecordException) && damage.position() >= log.startPosition()) {
             LOG.warn(
-                    "log deletion is paused until a damaged record can be copied to kept/; other replicas" + " may have it. If none does, lower the retention of its topic why={}",
+                    "log deletion is paused until a damaged record can be copied to kept/;" + " other replicas may have it. If none does, lower the retention of its topic why={}",
                     damage.getMessage());
             log.suspect(damage.position());
             if (unreadable < log.startPosition()) unreadable = damage.position();

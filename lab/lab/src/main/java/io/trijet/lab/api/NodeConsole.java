@@ -59,7 +59,7 @@ public record NodeConsole(Supervisor supervisor, NodeApiClient http) implements 
                 // It may hang, or have died just now.
             }
         }
-        throw new LabProblem(503, "no node answers", "start one with ./trijet up, or with the buttons on the Overview page");
+        throw new LabProblem(503, "no node is responding", "start one with ./trijet up, or with the buttons on the Overview page");
     }
 
     /// Only one node is given it: if the answer is lost, what became of it is not known.

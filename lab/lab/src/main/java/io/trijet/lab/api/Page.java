@@ -51,7 +51,7 @@ public record Page(String url) implements LabServer.Endpoints {
         var text = new StringBuilder("Level 14, all by GET:\n");
         for (var name : LEVEL_14)
             text.append(url + ChallengeEndpoints.PREFIX + name).append('\n');
-        text.append("\nThe same functions for programs (most GETs accept ?format=table, POSTs take a JSON" + " object):\n");
+        text.append("\nThe same functions for programs (most GETs accept ?format=table, POSTs take a JSON object):\n");
         for (var line : routes.summary("/v1", url)) text.append(line).append('\n');
         return text.toString();
     }

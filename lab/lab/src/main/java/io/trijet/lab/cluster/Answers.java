@@ -82,13 +82,13 @@ public final class Answers {
         public static String howToSwitch(ClusterView view) {
             if (view.mode().electsLeaders()) {
                 return view.hasMajority()
-                        ? "Nothing to do: the running nodes elect a new master automatically, see leaderStatus. To" + " choose the master: ./trijet leader transfer --to NODE, or curl" + " .../challenge/level14/transfer?node=NODE."
+                        ? "Nothing to do: the running nodes elect a new master automatically," + " see leaderStatus. To choose the master: ./trijet leader transfer --to NODE," + " or curl .../challenge/level14/transfer?node=NODE."
                         : "Too few nodes are running to elect a master: start more with startSlave.";
             }
             if (view.mode() == ClusterMode.SINGLE) {
                 return "Mode single has no failover: restart the node with startMaster.";
             }
-            return "Failover is manual in mode " + view.mode().word() + ": ./trijet promote NODE, or curl .../challenge/level14/promote?node=NODE. A former" + " master becomes a slave when it is restarted.";
+            return "Failover is manual in mode " + view.mode().word() + ": ./trijet promote NODE, or curl .../challenge/level14/promote?node=NODE." + " A former master becomes a slave when it is restarted.";
         }
     }
 

@@ -127,7 +127,7 @@ public final class Challenge {
                     ? "startSlave, then sendMessage. " + String.join(" and ", started) + " were started together: an election needs a majority of the " + plan.nodes().size() + " nodes"
                     : "startSlave, then sendMessage";
         }
-        if (!leads) return "startSlave: a restarted master becomes the leader once every slave has confirmed its" + " term";
+        if (!leads) return "startSlave: a restarted master becomes the leader once every slave has confirmed its term";
         return plan.mode() == ClusterMode.SINGLE ? "sendMessage" : "startSlave, then sendMessage";
     }
 
@@ -181,7 +181,7 @@ public final class Challenge {
             throw LabProblem.conflict("node " + node.name() + " is not running", "start it first");
         }
         answer(node, () -> http.post(node, "/v1/drain", Map.of(), DRAINS_WITHIN));
-        var text = " is drained: it is not a leader, does not vote and does not count toward a quorum until" + " it is restarted.";
+        var text = " is drained: it is not a leader, does not vote and" + " does not count toward a quorum until it is restarted.";
         eventLog.add(Draft.ofNode(System.currentTimeMillis(), Kind.DRAINED, node.name(), node.name() + text));
     }
 
@@ -259,7 +259,7 @@ public final class Challenge {
         var name = group.orElse(view.plan().firstGroup());
         var leader = view.leader(name)
                 .map(NodeView::plan)
-                .orElseThrow(() -> LabProblem.conflict("nobody leads " + name, "check leaderStatus"));
+                .orElseThrow(() -> LabProblem.conflict("no leader for " + name, "check leaderStatus"));
         if (leader.equals(target)) {
             return new Transferred(
                     name, to, to, view.account(name).map(GroupAccount::term).orElse(0L), 0);

@@ -109,7 +109,7 @@ public final class ClusterGrowth {
         if (!plan.mode().electsLeaders())
             throw LabProblem.conflict(
                     "nodes cannot be added to a cluster in mode " + plan.mode().word(),
-                    "adding nodes requires mode raft: ./trijet up --mode raft --fresh, which discards this" + " cluster's data");
+                    "adding nodes requires mode raft: ./trijet up --mode" + " raft --fresh, which discards this cluster's data");
         int size = plan.nodes().size();
         if (size + count > ClusterPlan.MAXIMUM_NODES)
             throw LabProblem.conflict(

@@ -19,7 +19,7 @@ import java.util.Optional;
 /// passed to `Failovers`. Thread-safe.
 public final class ClusterObserver {
     private static final String START_ONE =
-            "start one with startMaster, or all with ./trijet up; if they are just starting, retry" + " in a few seconds";
+            "start one with startMaster, or all with ./trijet up;" + " if they are just starting, retry in a few seconds";
 
     private static final Duration LEADS_WITHIN = Duration.ofSeconds(15);
     private static final Duration STANDSTILL = Duration.ofSeconds(30);
@@ -119,7 +119,7 @@ public final class ClusterObserver {
         return firstLeaderWithin(LEADS_WITHIN)
                 .orElseThrow(() -> new ClusterException(
                         "no leader after " + LEADS_WITHIN.toSeconds() + " s",
-                        "check ./trijet status; start the other nodes (startSlave) or, in a mode without" + " elections, promote a running node (promote?node=NODE)"));
+                        "check ./trijet status; start the other nodes (startSlave) or," + " in a mode without elections, promote a running node (promote?node=NODE)"));
     }
 
     /// After a start, before which nobody led. Settles once there is a leader: who led meanwhile is no switch.

@@ -84,7 +84,7 @@ public final class Supervisor {
         standStill.ifPresent(why -> {
             throw LabProblem.conflict(
                     "the nodes are stopped because " + why,
-                    "wait for the operation to finish, or cancel it: GET /v1/operations lists it, DELETE" + " /v1/operations/{id} cancels it");
+                    "wait for the operation to finish, or cancel it:" + " GET /v1/operations lists it, DELETE /v1/operations/{id} cancels it");
         });
     }
 

@@ -16,13 +16,13 @@ enum LabFaultKind {
     WIPE(Place.DISK, "Wipe: kill the node, erase its disk, and restart it", "the node that loses its data"),
     CUT(
             Place.NETWORK,
-            "One-way partition: traffic from a node to a peer is held back, and delivered late when" + " healed",
+            "One-way partition: traffic from a node to a peer is held back, and delivered late when healed",
             "the sending node",
             Parameter.PEER,
             Parameter.NONE),
     ISOLATE(
             Place.NETWORK,
-            "Isolate: a node can neither send to nor receive from the other members; clients still" + " reach it",
+            "Isolate: a node can neither send to nor receive from the other members; clients still reach it",
             "the node to isolate"),
     DELAY(
             Place.NETWORK,
@@ -32,7 +32,7 @@ enum LabFaultKind {
             Parameter.MILLIS),
     LOSS(
             Place.NETWORK,
-            "Loss: TCP does not drop data, so the connection breaks on this percentage of chunks (at" + " most 64 KiB each)",
+            "Loss: TCP does not drop data, so the connection breaks" + " on this percentage of chunks (at most 64 KiB each)",
             "the sending node",
             Parameter.ANY_PEER,
             Parameter.PERCENT),
@@ -44,7 +44,7 @@ enum LabFaultKind {
             Parameter.MILLIS),
     FULL_DISK(
             Place.DISK,
-            "Full disk: the node restarts on a small file system, which is then filled; it restarts" + " again when healed",
+            "Full disk: the node restarts on a small file system," + " which is then filled; it restarts again when healed",
             "the node with the full disk");
 
     private final Place place;

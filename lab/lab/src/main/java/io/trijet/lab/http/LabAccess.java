@@ -82,6 +82,6 @@ public final class LabAccess {
                 401,
                 "Token needed",
                 "this lab requires a token",
-                "curl -u :TOKEN, or ./trijet COMMAND --token-file FILE, with the token from the lab's" + " token file");
+                "curl -u :TOKEN, or ./trijet COMMAND --token-file FILE, with the token from the lab's token file");
     }
 }

@@ -42,7 +42,7 @@ public record Parameters(JsonNode given, boolean areQuery) {
         try {
             return new Parameters(requireObject("the body", AnswerJson.MAPPER.readTree(text)), false);
         } catch (JacksonException e) {
-            throw new LabProblem(400, "the body is not JSON: " + e.getOriginalMessage(), "send application/json", e);
+            throw new LabProblem(400, "the body is not valid JSON: " + e.getOriginalMessage(), "send application/json", e);
         }
     }
 
@@ -114,7 +114,7 @@ public record Parameters(JsonNode given, boolean areQuery) {
                 .map(JsonNode::asString)
                 .toList();
         if (value.isArray() && !texts.isEmpty() && texts.size() == value.size()) return texts;
-        throw wrong(name, " is not a list", name + " is a list of words");
+        throw wrong(name, " is not a list", name + " must be a list of words");
     }
 
     /// One of the constants of an enum, by its name in lower case.

@@ -104,7 +104,7 @@ public final class ToolRunner {
         if (!isRunning.compareAndSet(false, true))
             throw LabProblem.conflict(
                     "another operation that starts its own clusters is running",
-                    "wait for it to finish, or cancel it: GET /v1/operations lists it, DELETE" + " /v1/operations/{id} cancels it");
+                    "wait for it to finish, or cancel it: GET /v1/operations lists it," + " DELETE /v1/operations/{id} cancels it");
         try {
             var stopped = nodes.stopAll();
             try {

@@ -152,7 +152,7 @@ public final class Evidence implements AutoCloseable {
         toRead = 0;
         try {
             if (first.told().isEmpty()) {
-                throw LabProblem.conflict("no node answers", "start one with startMaster, or resume a paused node");
+                throw LabProblem.conflict("no node is responding", "start one with startMaster, or resume a paused node");
             }
             var expectation = new Expectation(ledger().entries());
             var view = awaitCaughtUp(first, look);

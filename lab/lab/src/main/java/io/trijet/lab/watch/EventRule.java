@@ -54,7 +54,7 @@ public final class EventRule {
         boolean isFirst =
                 known.answeredMillis().isEmpty() || known.answeredMillis().get() < known.sinceMillis();
         var text = isFirst
-                ? node.name() + " answers."
+                ? node.name() + " is responding."
                 : String.format(Locale.ROOT, "%s is responding again after %.1f s.", node.name(), seconds);
         return List.of(Draft.ofNode(now.atMillis(), Kind.ANSWERS, node.name(), text));
     }

@@ -116,7 +116,7 @@ public final class VerdictRule {
             if (!node.seen().isRunning()) {
                 troubles.add(node.name() + " is " + node.seen().process());
             } else if (!snapshot.answers(node)) {
-                troubles.add(node.name() + " does not answer");
+                troubles.add(node.name() + " is not responding");
             } else if (node.isDrained()) {
                 troubles.add(node.name() + " is drained and does not count toward a quorum until it is restarted");
             } else {

@@ -42,7 +42,7 @@ final class FaultsTest {
     private final class Nodes implements Faults.Nodes {
         @Override
         public void requireNode(String node) {
-            if (!node.matches("n[0-2]")) throw new LabProblem(404, "there is no node '" + node + "'", "n0, n1, n2");
+            if (!node.matches("n[0-2]")) throw new LabProblem(404, "node '" + node + "' does not exist", "n0, n1, n2");
         }
 
         @Override

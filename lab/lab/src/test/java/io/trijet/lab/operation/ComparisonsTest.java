@@ -33,6 +33,6 @@ final class ComparisonsTest {
         assertThat(none.last()).isEmpty();
         assertThatThrownBy(none::lastReport)
                 .isInstanceOf(LabProblem.class)
-                .hasMessageContaining("nothing was compared yet");
+                .hasMessageContaining("no comparison has been run yet");
     }
 }

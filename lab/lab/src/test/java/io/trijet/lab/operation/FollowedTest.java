@@ -100,7 +100,7 @@ final class FollowedTest {
             operations.cancel(operation().id());
             var last = AnswerJson.MAPPER.readTree(answer.readAllBytes());
             assertThat(last.path("type").asString("")).isEqualTo("problem");
-            assertThat(last.path("detail").asString("")).isEqualTo("it was cancelled");
+            assertThat(last.path("detail").asString("")).isEqualTo("the operation was cancelled");
         }
     }
 

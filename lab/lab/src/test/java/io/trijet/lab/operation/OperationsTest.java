@@ -40,11 +40,11 @@ final class OperationsTest {
     @Test
     void a_failure_is_the_waiting_callers_problem_and_stays_readable() throws Exception {
         var begun = operations.start("verify", "reading", _ -> {
-            throw new LabProblem(503, "no node answers", "try again");
+            throw new LabProblem(503, "no node is responding", "try again");
         });
-        assertThatThrownBy(() -> end(begun.id())).isInstanceOf(LabProblem.class).hasMessage("no node answers");
+        assertThatThrownBy(() -> end(begun.id())).isInstanceOf(LabProblem.class).hasMessage("no node is responding");
         assertThat(operations.get(begun.id()).problem())
-                .isEqualTo(new Operation.Trouble(503, "no node answers", "try again"));
+                .isEqualTo(new Operation.Trouble(503, "no node is responding", "try again"));
     }
 
     @Test

@@ -119,7 +119,7 @@ final class FailoversTest {
         failovers.fault("n2", "died", 1_000);
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2", "1095 safe 2")));
         assertThat(history().getFirst())
-                .containsEntry("cause", "no fault that the lab knows of")
+                .containsEntry("cause", "no fault known to the lab")
                 .doesNotContainKeys("outageMillis", "at");
     }
 
@@ -142,7 +142,7 @@ final class FailoversTest {
         ledByN0();
         failovers.handedOver("broker-a", 2);
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2")));
-        assertThat(history().getFirst()).containsEntry("cause", "handed over by the lab");
+        assertThat(history().getFirst()).containsEntry("cause", "leadership transferred by the lab");
         var gaveAway = account("n1", "follower", 3, "2095 follows 3", "2095 handed-over 3 n0 is preferred to lead it");
         failovers.observe("broker-a", List.of(account("n0", "leader", 3, "2090 leads 3"), gaveAway));
         assertThat(history().getFirst()).containsEntry("cause", "n1 handed it over: n0 is preferred to lead it");
@@ -152,9 +152,9 @@ final class FailoversTest {
                 .as("a later one does not change what is told of an earlier one")
                 .extracting(page -> page.get("cause"))
                 .containsExactly(
-                        "handed over by the lab",
+                        "leadership transferred by the lab",
                         "n1 handed it over: n0 is preferred to lead it",
-                        "handed over by the lab");
+                        "leadership transferred by the lab");
     }
 
     @Test
@@ -162,7 +162,7 @@ final class FailoversTest {
         failovers.fault("n0", "died", 50);
         ledByN0();
         failovers.observe("broker-a", List.of(account("n1", "leader", 2, "1090 leads 2")));
-        assertThat(history().getFirst()).containsEntry("cause", "no fault that the lab knows of");
+        assertThat(history().getFirst()).containsEntry("cause", "no fault known to the lab");
     }
 
     @Test

@@ -123,7 +123,7 @@ final class ApiViews {
                 range.until(),
                 range.why(),
                 mode == ReplicationMode.SINGLE
-                        ? "there is no other replica, so the affected messages are not served. If a backup has" + " them, restore it into another directory and resend them"
+                        ? "there is no other replica, so the affected messages are not served." + " If a backup has them, restore it into another directory and resend them"
                         : "none needed: the range is fetched as soon as another node that has it is reachable");
     }
 

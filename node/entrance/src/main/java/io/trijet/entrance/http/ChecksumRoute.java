@@ -108,7 +108,7 @@ final class ChecksumRoute {
         @Override
         public void refused(String why) {
             answer.completeExceptionally(
-                    new Problem(409, "Checksum already running", why, "wait for it to finish, or request the same range to share its result"));
+                    new Problem(409, "One at a time", why, "wait for it to finish, or request the same range to share its result"));
         }
 
         @Override

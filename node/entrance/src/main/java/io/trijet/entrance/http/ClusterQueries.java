@@ -107,7 +107,7 @@ final class ClusterQueries {
         node.known().queuePage(shard, wanted, page);
         return page.await(PATIENCE)
                 .orElseThrow(() -> new Problem(
-                        504, "Timed out", "the node is too busy to read messages", "try again in a moment"));
+                        504, "No answer in time", "the node is too busy to read messages", "try again in a moment"));
     }
 
     private boolean isKept(String shard) {
@@ -127,7 +127,7 @@ final class ClusterQueries {
     static Problem unanswered(String shard) {
         return new Problem(
                 504,
-                "Timed out",
+                "No answer in time",
                 "this node has no replica of " + shard + ", and the leader is not responding",
                 "trijet status shows whether it has a leader");
     }

@@ -109,8 +109,8 @@ final class ConfigRoutes {
         if (answer.isEmpty())
             throw new Problem(
                     504,
-                    "Timed out",
-                    "the leader of the first broker name did not respond: the settings may or may not have" + " changed",
+                    "No answer in time",
+                    "the leader of the first broker name did not respond: the settings may or may not have changed",
                     "check GET /v1/config, and try again if they have not");
         if (answer.get().code() != ResponseCode.SUCCESS)
             throw new Problem(

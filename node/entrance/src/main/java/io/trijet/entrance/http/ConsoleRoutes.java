@@ -202,7 +202,7 @@ final class ConsoleRoutes {
         if (consumer.isEmpty() || id.isEmpty() || !times.isInt())
             throw Problem.wrongParameter(
                     "consumer, id or sentAgain is missing",
-                    "send {\"consumer\":\"GROUP\",\"id\":\"ID\",\"sentAgain\":0}, with the values from GET" + " /v1/console/dead-letters");
+                    "send {\"consumer\":\"GROUP\",\"id\":\"ID\",\"sentAgain\":0}," + " with the values from GET /v1/console/dead-letters");
         LOG.info(
                 "dead letter redrive requested group={} id={} remote={}",
                 consumer,
@@ -230,6 +230,6 @@ final class ConsoleRoutes {
         return request.query()
                 .first(name)
                 .filter(text -> !text.isBlank())
-                .orElseThrow(() -> Problem.wrongParameter(name + " is missing", "give ?" + name + "="));
+                .orElseThrow(() -> Problem.wrongParameter(name + " is missing", "specify ?" + name + "="));
     }
 }

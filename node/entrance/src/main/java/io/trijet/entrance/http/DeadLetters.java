@@ -84,7 +84,7 @@ final class DeadLetters {
             if (before != times)
                 throw new Problem(
                         409,
-                        "Already redriven",
+                        "Sent again already",
                         "the message was redriven " + before + " times, not " + times,
                         "reload the dead letters before you redrive it again");
             var copy = send(consumer, id, letter);
@@ -120,13 +120,13 @@ final class DeadLetters {
                         letter.bornHost().toAddress())
                 .orElseThrow(() -> new Problem(
                         504,
-                        "Outcome unknown",
+                        "Outcome not known",
                         "the leader of " + shard + " did not respond, so the message may or may not have been redriven",
                         "reload the dead letters: they show which were redriven"));
         boolean isSafe = answer.code() == ResponseCode.SUCCESS;
         if (!isSafe && !isStored(answer))
             throw new Problem(
-                    409, "Not redriven", String.valueOf(answer.remark()), "see the reason; nothing was stored");
+                    409, "Not sent again", String.valueOf(answer.remark()), "see the reason; nothing was stored");
         return new LetterCopy(topic, shard, isSafe);
     }
 

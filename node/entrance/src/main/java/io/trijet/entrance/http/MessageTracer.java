@@ -17,7 +17,7 @@ record MessageTracer(NodeQueries node, ClusterQueries cluster, MessageLookup loo
                         "specify a message id that contains a position (offsetMsgId)",
                         () -> cluster.find(MessageId.parse(id).physicalOffset()))
                 .orElseThrow(() -> new Problem(
-                        404, "No such message", "there is no message " + id, "retention may have deleted it"));
+                        404, "No such message", "message not found: " + id, "retention may have deleted it"));
     }
 
     MessageDelivery.Trace trace(String id) {

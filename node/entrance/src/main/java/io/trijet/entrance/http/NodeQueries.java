@@ -279,7 +279,7 @@ public final class NodeQueries implements HttpAccess.Users {
     private static <T> T required(Duration timeout, Consumer<QueryCaller<T>> question) {
         return ask(timeout, question)
                 .orElseThrow(() -> new Problem(
-                        504, "Timed out", "the node did not respond within " + timeout, "see its log"));
+                        504, "No answer in time", "the node did not respond within " + timeout, "see its log"));
     }
 
     private static <T> Optional<T> ask(Duration timeout, Consumer<QueryCaller<T>> question) {

@@ -60,16 +60,16 @@ final class Readiness {
     private static String remedy(ReplicationView shard) {
         if (!shard.recovery().conflict().isEmpty()) return shard.recovery().conflict();
         if (shard.mode() != ReplicationMode.RAFT)
-            return "start the node that was its last leader. Only if that node is lost, promote another" + " with 'trijet promote NODE'";
+            return "start the node that was its last leader. Only if that node is lost," + " promote another with 'trijet promote NODE'";
         boolean isLearner = own(shard).role().equals("learner");
         if (isLearner && !shard.voters().now().contains(shard.self()))
-            return "this node is not one of its voters. A majority of the voters elects a leader as soon as" + " they can reach each other: start " + new TreeSet<>(shard.voters().now()) + " if they are not running";
+            return "this node is not one of its voters. A majority of the voters" + " elects a leader as soon as they can reach each other: start " + new TreeSet<>(shard.voters().now()) + " if they are not running";
         if (isLearner)
-            return "this node is not a voter, because its data directory is new or was replaced. Start all" + " nodes with the data directories that they last used: this node becomes a voter once" + " the voters elect a leader. Do not delete any data directory; if all nodes are running" + " and report this, see recovery.md in the documentation";
+            return "this node is not a voter, because its data directory is new or was replaced." + " Start all nodes with the data directories that they last used:" + " this node becomes a voter once the voters elect a leader. Do not delete any data" + " directory; if all nodes are running and report this, see recovery.md in the documentation";
         var silent = silent(shard);
         if (silent.isEmpty())
-            return "this node can reach all others, and a leader is elected as soon as a majority responds" + " in time: if this persists, the machines or their disks are overloaded";
-        return "a majority of its voters elects a leader as soon as they can reach each other." + " Unreachable from this node: " + silent + ". Start them if they are not running; if they are, the machines or the network between" + " them are overloaded. If a majority is permanently lost, see 'trijet recover --help'";
+            return "this node can reach all others, and a leader is elected as soon as a majority" + " responds in time: if this persists, the machines or their disks are overloaded";
+        return "a majority of its voters elects a leader as soon as" + " they can reach each other. Unreachable from this node: " + silent + ". Start them if they are not running; if they are, the machines or the network between" + " them are overloaded. If a majority is permanently lost, see 'trijet recover --help'";
     }
 
     /// The other nodes that are not known to be alive, and since when.

@@ -41,7 +41,7 @@ record TokenFile(Path path, AccessToken token) {
             write(data, text);
         } catch (IOException e) {
             LOG.error(
-                    "no access token, all changes over HTTP from other machines are rejected file={}" + " reason=\"{}\"",
+                    "no access token, all changes over HTTP from other machines are rejected file={} reason=\"{}\"",
                     path,
                     e.toString());
         }

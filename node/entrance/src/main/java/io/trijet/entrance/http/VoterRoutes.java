@@ -100,7 +100,7 @@ final class VoterRoutes {
                     409,
                     "Nodes not changed",
                     why,
-                    "set voter-changes = true in this node's configuration and restart it, or use another" + " node");
+                    "set voter-changes = true in this node's configuration and restart it, or use another node");
         });
         var coming = coming(body.path("coming").asString(""), before);
         requireKnown(voters, before, coming.keySet());

@@ -50,7 +50,7 @@ public final class LoginLog {
 
     public void loginFailed(LoginException failure, String remote) {
         meter.add(ServerMetric.HTTP_LOGINS_FAILED, 1);
-        if (mayWrite()) log.warn("log-in failed remote={} reason=\"{}\"", remote, failure.getMessage());
+        if (mayWrite()) log.warn("login failed remote={} reason=\"{}\"", remote, failure.getMessage());
     }
 
     public void tokenRejected(LoginException failure, String remote) {

@@ -45,7 +45,7 @@ record SealedText(String purpose, SecretKey key) {
             mac.update((purpose + "\n").getBytes(StandardCharsets.UTF_8));
             return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+            throw new IllegalStateException("every Java platform must support " + ALGORITHM, e);
         }
     }
 }

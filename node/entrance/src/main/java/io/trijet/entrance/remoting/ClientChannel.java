@@ -233,7 +233,7 @@ final class ClientChannel extends ByteToMessageDecoder implements FairTurns.Clie
         if (tls) {
             refuse(
                     ServerMetric.CLIENT_TLS_REFUSED,
-                    "the client uses TLS, but this port does not: start the client without tls.enable, or" + " set tls-certificate on this node");
+                    "the client uses TLS, but this port does not:" + " start the client without tls.enable, or set tls-certificate on this node");
         } else if (first && (start.equals("PROX") || start.equals("\r\n\r\n"))) {
             refuse(
                     ServerMetric.CLIENT_FRAMES_MALFORMED,

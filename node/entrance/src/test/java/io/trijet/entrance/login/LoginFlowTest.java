@@ -139,7 +139,7 @@ final class LoginFlowTest {
         var begun = flow.begin(ORIGIN, "", false);
         assertThatThrownBy(
                         () -> flow.finish(ORIGIN, begun.cookie(), TestProvider.field(begun.location(), "state"), " "))
-                .hasMessage("the provider sent no code");
+                .hasMessage("the provider sent no authorization code");
     }
 
     @Test

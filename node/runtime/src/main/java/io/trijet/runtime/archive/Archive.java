@@ -91,7 +91,7 @@ public final class Archive implements ObjectStorage, AutoCloseable {
                 }
             });
         } catch (RejectedExecutionException _) {
-            lane.post(() -> answer.failed(new IOException("the node is stopping")));
+            lane.post(() -> answer.failed(new IOException("the node is shutting down")));
         }
     }
 

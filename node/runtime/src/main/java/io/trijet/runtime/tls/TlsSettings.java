@@ -24,10 +24,10 @@ public record TlsSettings(
         boolean isUsed = clients != TlsMode.DISABLED || members != TlsMode.DISABLED || http;
         if (isUsed && files.isEmpty())
             throw new IllegalArgumentException(
-                    "TLS needs a certificate: set tls-certificate and tls-key ('trijet cert create' creates" + " both)");
+                    "TLS needs a certificate: set tls-certificate and tls-key ('trijet cert create' creates both)");
         boolean hasTrust = files.flatMap(CertificateFiles::trust).isPresent();
         if (asked.isAnybody() && !hasTrust)
             throw new IllegalArgumentException(
-                    "tls-client-auth and http-tls-client-auth need tls-trust: the CA certificates that may" + " issue client certificates");
+                    "tls-client-auth and http-tls-client-auth need tls-trust:" + " the CA certificates that may issue client certificates");
     }
 }

@@ -75,7 +75,7 @@ final class NodeTlsTest {
         Files.writeString(files.certificate(), "no certificate");
         assertThatThrownBy(() -> NodeTls.open(settings(files), new CountingMeter()))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining(files.certificate() + " holds no certificate");
+                .hasMessageContaining(files.certificate() + " contains no certificate");
         Files.delete(files.certificate());
         assertThatThrownBy(() -> NodeTls.open(settings(files), new CountingMeter()))
                 .isInstanceOf(IOException.class)

@@ -116,7 +116,7 @@ final class RegistrationLink implements Runnable {
         var stranger = RegistrationRule.stranger(seen, broker(), source.ownAddresses());
         if (stranger.isPresent()) {
             takeBack(client);
-            fail("a broker of another cluster, at " + stranger.get() + ", is registered under this name: choose other broker names for this cluster (groups)," + " or remove that broker");
+            fail("a broker of another cluster, at " + stranger.get() + ", is registered under this name: choose other broker" + " names for this cluster (groups), or remove that broker");
             return;
         }
         boolean isDue = now - registeredNanos >= REFRESH.toNanos();

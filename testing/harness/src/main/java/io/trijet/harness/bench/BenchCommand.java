@@ -53,7 +53,7 @@ public abstract class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--window",
             paramLabel = "W",
-            description = "sends in flight; the official client then sends asynchronously (default for the lean" + " client: 128)")
+            description = "sends in flight; the official client then sends" + " asynchronously (default for the lean client: 128)")
     private Optional<Integer> window = Optional.empty();
 
     @Option(names = "--batch", paramLabel = "B", description = "messages per send (default: ${DEFAULT-VALUE})")
@@ -63,7 +63,7 @@ public abstract class BenchCommand implements Callable<Integer> {
             names = "--rate",
             paramLabel = "R",
             description =
-                    "messages per second; latency is then measured from each send's scheduled time (default:" + " unlimited)")
+                    "messages per second; latency is then measured from" + " each send's scheduled time (default: unlimited)")
     private long rate;
 
     @Option(
@@ -148,7 +148,7 @@ public abstract class BenchCommand implements Callable<Integer> {
             throw new Failure(
                     ExitCode.USAGE,
                     "--compare runs each mode with its defaults, without batching or a rate limit",
-                    "omit --nodes, --groups, --batch, --rate, --topics, --delivered, --beside, --client" + " grpc, --users and --tls");
+                    "omit --nodes, --groups, --batch, --rate, --topics," + " --delivered, --beside, --client grpc, --users and --tls");
         var speed = new SpeedPass.Wish(plan.messages(), own.size, plan.inFlight(), own.client == Client.LEAN);
         var peer = own.peer.rocketMqFor("--compare");
         var jars = peer.isPresent() ? Optional.of(PeerOption.jars(peer.get(), own.output)) : Optional.<Path>empty();
@@ -223,12 +223,12 @@ public abstract class BenchCommand implements Callable<Integer> {
             throw new Failure(
                     ExitCode.USAGE,
                     "--users, --tls and --peer apply only to a cluster that this command starts",
-                    "for an existing cluster, set the user in TRIJET_CREDENTIALS, and TRIJET_TLS_TRUST for" + " TLS");
+                    "for an existing cluster, set the user in TRIJET_CREDENTIALS, and TRIJET_TLS_TRUST for TLS");
         own.check();
         if (own.client == Client.GRPC && (batch > 1 || window.isPresent() || delivered || nameServers.isPresent()))
             throw new Failure(
                     ExitCode.USAGE,
-                    "version 5 clients send one message at a time, and can only be measured on a cluster" + " that this command starts",
+                    "version 5 clients send one message at a time," + " and can only be measured on a cluster that this command starts",
                     "omit --batch, --window, --delivered and --namesrv");
         if (threads.isPresent() && own.client == Client.LEAN)
             throw new Failure(ExitCode.USAGE, "the lean client takes --window, not --threads", "--window " + threads.get());

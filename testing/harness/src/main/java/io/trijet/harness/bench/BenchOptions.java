@@ -81,7 +81,7 @@ final class BenchOptions {
             names = "--client",
             paramLabel = "CLIENT",
             description = {
-                "official: the remoting client; grpc: the official version 5 client, with --peer" + " rocketmq through its proxy (mode single);",
+                "official: the remoting client; grpc: the official version 5 client," + " with --peer rocketmq through its proxy (mode single);",
                 "lean: a low-overhead built-in client, for sending only (default: official)"
             })
     Client client = Client.OFFICIAL;

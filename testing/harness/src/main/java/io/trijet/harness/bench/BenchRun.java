@@ -45,7 +45,7 @@ record BenchRun(
             throw new Failure(
                     ExitCode.UNREACHABLE,
                     what.describe() + " cannot be set up: " + e.getMessage(),
-                    "raise the open file limit for this shell and the nodes (ulimit -n), or use a smaller" + " number",
+                    "raise the open file limit for this shell and the nodes (ulimit -n), or use a smaller number",
                     e);
         }
         var loaded = measure(command);

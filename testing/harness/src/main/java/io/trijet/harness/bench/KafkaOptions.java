@@ -29,7 +29,7 @@ final class KafkaOptions {
         return new Failure(
                 ExitCode.USAGE,
                 option.longestName()
-                        + " does not apply to Kafka: it has one mode, and its official producer is used by threads" + " that send synchronously",
+                        + " does not apply to Kafka: it has one mode," + " and its official producer is used by threads that send synchronously",
                 "--peer kafka supports " + String.join(", ", ABOUT_THE_LOAD));
     }
 }

@@ -25,7 +25,7 @@ record OfficialLoad(DefaultMQProducer producer, boolean isAsync) implements Load
             producer.start();
         } catch (MQClientException e) {
             throw new Failure(
-                    ExitCode.UNREACHABLE, "the client does not start: " + e.getMessage(), "check --namesrv", e);
+                    ExitCode.UNREACHABLE, "the client failed to start: " + e.getMessage(), "check --namesrv", e);
         }
         return new OfficialLoad(producer, isAsync);
     }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "consume",
         mixinStandardHelpOptions = true,
         description = {
-            "Stores messages in a temporary cluster, then has consumer groups read all of them from" + " the start, as fast as possible.",
+            "Stores messages in a temporary cluster, then has consumer" + " groups read all of them from the start, as fast as possible.",
             "Exit code 0 if every group received every message, otherwise 1."
         })
 public final class ReadCommand implements Callable<Integer> {
@@ -32,7 +32,7 @@ public final class ReadCommand implements Callable<Integer> {
     @Option(
             names = "--consumer-groups",
             paramLabel = "N",
-            description = "number of consumer groups, each with one official push consumer (default:" + " ${DEFAULT-VALUE})")
+            description = "number of consumer groups, each with one official push consumer (default: ${DEFAULT-VALUE})")
     private int groups = 1;
 
     @Option(
@@ -44,7 +44,7 @@ public final class ReadCommand implements Callable<Integer> {
     @Option(
             names = "--warmup",
             paramLabel = "N",
-            description = "warm-up messages that each group reads before the measurement (default: a quarter of" + " --messages)")
+            description = "warm-up messages that each group reads before the measurement (default: a quarter of --messages)")
     private Optional<Long> warmup = Optional.empty();
 
     @Override

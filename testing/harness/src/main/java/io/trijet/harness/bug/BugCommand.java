@@ -15,9 +15,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bug",
         description = {
-            "Demonstrates one of five classic bugs of message brokers on temporary clusters: first" + " how it happens, then how it is avoided, both measured in the same way. Takes about a" + " minute.",
+            "Demonstrates one of five classic bugs of message brokers on temporary clusters:" + " first how it happens, then how it is avoided," + " both measured in the same way. Takes about a minute.",
             "",
-            "1 single point of failure; 2 acknowledged from the page cache; 3 no failure detection;" + " 4 manual failover; 5 two masters"
+            "1 single point of failure; 2 acknowledged from the page cache;" + " 3 no failure detection; 4 manual failover; 5 two masters"
         })
 public final class BugCommand implements Callable<Integer> {
     @Mixin

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "capacity",
         description = {
-            "Fills a temporary cluster (raft, three nodes) with topics, consumer groups and offsets," + " and measures status queries, topic creation, leader changes, restarts and a node" + " replacement. Exit code 0 if there was no unplanned leader change."
+            "Fills a temporary cluster (raft, three nodes) with topics, consumer groups and offsets," + " and measures status queries, topic creation, leader changes," + " restarts and a node replacement. Exit code 0 if there was no unplanned leader change."
         })
 public final class CapacityCommand implements Callable<Integer> {
     @Mixin
@@ -33,7 +33,7 @@ public final class CapacityCommand implements Callable<Integer> {
     @Option(
             names = "--consumer-groups",
             paramLabel = "N",
-            description = "number of consumer groups, each with an offset in every queue of one topic (default:" + " ${DEFAULT-VALUE})")
+            description = "number of consumer groups, each with an offset in" + " every queue of one topic (default: ${DEFAULT-VALUE})")
     private int groups = 20_000;
 
     @Option(

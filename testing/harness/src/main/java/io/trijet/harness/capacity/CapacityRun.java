@@ -178,7 +178,7 @@ final class CapacityRun {
     }
 
     private static Failure leaderless() {
-        return new Failure(ExitCode.TRY_AGAIN, "nobody leads", "check the nodes' logs");
+        return new Failure(ExitCode.TRY_AGAIN, "no leader", "check the nodes' logs");
     }
 
     private void awaitLeader(String group, NodePlan former) throws Failure, InterruptedException {

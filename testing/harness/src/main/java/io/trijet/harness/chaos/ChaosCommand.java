@@ -37,8 +37,8 @@ import picocli.CommandLine.Option;
         name = "chaos",
         header = "Inject faults into a cluster, and check its guarantees",
         description = {
-            "Starts a temporary cluster, runs official producers and consumers against it, injects" + " and heals faults, reads all messages back from every replica, and checks for lost," + " duplicated and reordered messages, gaps, offsets that moved backwards, differing" + " replicas, leaders per term, and time without service. Besides ordinary messages, the" + " load has transactional orders, which must end as decided, and delayed reminders, which" + " must arrive once and on time; a consumer selects both with an SQL92 filter.",
-            "Some scenarios need root or an external program; without it they are skipped and" + " reported as not run. A run whose fault had no effect is void. Progress goes to" + " standard error, and the nodes' logs of each run to DIR/trijet-chaos-logs.",
+            "Starts a temporary cluster, runs official producers and consumers against it," + " injects and heals faults, reads all messages back from every replica, and checks for lost," + " duplicated and reordered messages, gaps, offsets that moved backwards, differing replicas," + " leaders per term, and time without service. Besides ordinary messages," + " the load has transactional orders, which must end as decided, and delayed reminders," + " which must arrive once and on time; a consumer selects both with an SQL92 filter.",
+            "Some scenarios need root or an external program; without it they are skipped" + " and reported as not run. A run whose fault had no effect is void." + " Progress goes to standard error, and the nodes' logs of each run to DIR/trijet-chaos-logs.",
             "Exit code 0 if every executed run passed, otherwise 1."
         })
 public final class ChaosCommand implements Callable<Integer> {

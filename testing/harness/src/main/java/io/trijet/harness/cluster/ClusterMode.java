@@ -72,7 +72,7 @@ public enum ClusterMode {
         int most = electsLeaders() ? ClusterShape.MAXIMUM_GROUPS : 1;
         if (count < 1 || count > most) {
             throw new IllegalArgumentException("mode " + word() + " has "
-                    + (most == 1 ? "one group" : "1 to " + most + " groups") + ", not " + count);
+                    + (most == 1 ? "one broker name" : "1 to " + most + " broker names") + ", not " + count);
         }
         return count;
     }

@@ -37,7 +37,7 @@ public record ClusterShape(ClusterMode mode, int nodes, int groups, ClusterPlan.
     /// For people: `mode raft with 3 nodes and 3 groups`.
     public String describe() {
         var text = "mode " + mode.word() + " with " + nodes + (nodes == 1 ? " node" : " nodes");
-        return groups == 1 ? text : text + " and " + groups + " groups";
+        return groups == 1 ? text : text + " and " + groups + " broker names";
     }
 
     /// What to type to get it: `--mode raft --nodes 3`.

@@ -32,7 +32,7 @@ public final class LabPause {
 
     @Option(
             names = "--beside-lab",
-            description = "keep the lab's nodes running (default: they are stopped while this command's clusters" + " run)")
+            description = "keep the lab's nodes running (default: they are stopped while this command's clusters run)")
     private boolean isBeside;
 
     /// Nodes that stand still until this is closed.

@@ -50,21 +50,21 @@ public final class CompareOptions {
     @Option(
             names = "--hands-off",
             paramLabel = "SECONDS",
-            description = "how long a cluster is left without its leader before an operator intervenes (default:" + " 10)")
+            description = "how long a cluster is left without its leader before an operator intervenes (default: 10)")
     private int handsOffSeconds = 10;
 
     @Option(
             names = "--poll-name-server",
             paramLabel = "MILLIS",
             description =
-                    "the client's route poll interval while the leader is killed (default: the client's own," + " 30 s)")
+                    "the client's route poll interval while the leader is killed (default: the client's own, 30 s)")
     private Optional<Integer> pollNameServer = Optional.empty();
 
     @Option(
             names = "--report",
             paramLabel = "FILE",
             description =
-                    "write the report to FILE, and the results next to it as .json (default:" + " trijet-comparison.html)")
+                    "write the report to FILE, and the results next to it as .json (default: trijet-comparison.html)")
     private Path report = Path.of("trijet-comparison.html");
 
     @Option(names = "--no-report", description = "do not write a report")

@@ -15,13 +15,13 @@ import picocli.CommandLine.Command;
         subcommands = {CapacityCommand.class, ReadCommand.class},
         mixinStandardHelpOptions = true,
         description = {
-            "Measures a temporary cluster, started on free ports and removed afterwards, or an" + " existing one (--namesrv).",
+            "Measures a temporary cluster, started on free ports" + " and removed afterwards, or an existing one (--namesrv).",
             "Exit code 0 if every send was acknowledged, otherwise 1."
         })
 public final class ComparingBenchCommand extends BenchCommand {
     @ArgGroup(
             exclusive = false,
-            heading = "%nComparing the modes (also accepts --messages, --size, --flush, --client and" + " --threads):%n")
+            heading = "%nComparing the modes (also accepts --messages, --size, --flush, --client and --threads):%n")
     private CompareOptions options = new CompareOptions();
 
     @Override

@@ -76,7 +76,7 @@ final class ReportPage {
         html.append("</tbody>\n</table>\n");
         if (result.hasPeer())
             html.append(
-                    "<p>A ratio is Trijet's result divided by RocketMQ's, per run; the median of the runs is" + " shown.</p>\n");
+                    "<p>A ratio is Trijet's result divided by RocketMQ's," + " per run; the median of the runs is shown.</p>\n");
         return html.toString();
     }
 

@@ -24,7 +24,7 @@ public final class EarlierBuildOption {
             names = AGAINST,
             paramLabel = "COMMIT",
             description = {
-                "also measure the build of this commit, alternating with the current one, and report the" + " ratios",
+                "also measure the build of this commit, alternating with the current one, and report the ratios",
                 "(it is built once in ~/.cache/trijet)"
             })
     private Optional<String> commit = Optional.empty();

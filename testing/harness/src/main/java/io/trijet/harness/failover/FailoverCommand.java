@@ -33,11 +33,10 @@ import picocli.CommandLine.Option;
         name = "failover",
         header = "Measure what a failover costs clients",
         description = {
-            "Repeatedly injects a fault into the busiest leader of a temporary raft cluster while" + " the unmodified official client sends and consumes with its default settings. Measures" + " the outage and reads all messages back.",
-            "A trial ends when the consumer has resumed on the affected queues. Without --restart or" + " --one-address, that takes until the client's next route poll, up to 30 s.",
-            "Progress goes to standard error. Exit code 0 if no acknowledged message was lost," + " reordered, different between replicas or skipped by the consumer, and every term had" + " one leader.",
-            "Exit code 1 otherwise, or if no trial counted, or if a trial could not",
-            "be finished."
+            "Repeatedly injects a fault into the busiest leader of a temporary raft" + " cluster while the unmodified official client sends and consumes with" + " its default settings. Measures the outage and reads all messages back.",
+            "A trial ends when the consumer has resumed on the affected queues." + " Without --restart or --one-address, that takes until the client's next route poll, up to 30 s.",
+            "Progress goes to standard error. Exit code 0 if no acknowledged message was lost," + " reordered, different between replicas or skipped" + " by the consumer, and every term had one leader.",
+            "Exit code 1 otherwise, or if no trial counted, or if a trial could not be finished."
         })
 public final class FailoverCommand implements Callable<Integer> {
     private static final int MOST_TRIALS = 1_000;
@@ -51,7 +50,7 @@ public final class FailoverCommand implements Callable<Integer> {
             required = true,
             paramLabel = "FAULT",
             description = {
-                "kill (kill -9), pause (SIGSTOP), rolling (restart all nodes one by one), late (delay" + " its traffic to the other nodes by 100 ms), late-fsync (delay its fsyncs by 100 ms;" + " needs root and strace), one-of-three-zones (zone outage), or larger-of-two-zones (zone" + " outage, followed by trijet recover)"
+                "kill (kill -9), pause (SIGSTOP), rolling (restart all nodes one by one)," + " late (delay its traffic to the other nodes by 100 ms), late-fsync (delay" + " its fsyncs by 100 ms; needs root and strace), one-of-three-zones (zone outage)," + " or larger-of-two-zones (zone outage, followed by trijet recover)"
             })
     private FailoverFault fault = FailoverFault.KILL;
 
@@ -76,7 +75,7 @@ public final class FailoverCommand implements Callable<Integer> {
     @Option(
             names = "--send-pause",
             paramLabel = "MILLIS",
-            description = "pause of each thread after a message, so that the machine is not saturated (default:" + " ${DEFAULT-VALUE})")
+            description = "pause of each thread after a message," + " so that the machine is not saturated (default: ${DEFAULT-VALUE})")
     private long sendPauseMillis = 2;
 
     @Option(
@@ -117,7 +116,7 @@ public final class FailoverCommand implements Callable<Integer> {
     @Option(
             names = "--clients-pause",
             paramLabel = "MILLIS",
-            description = "with --all-clients: pause of those producers after each message (default:" + " ${DEFAULT-VALUE})")
+            description = "with --all-clients: pause of those producers after each message (default: ${DEFAULT-VALUE})")
     private long clientsPauseMillis = 20;
 
     @Mixin
@@ -186,7 +185,7 @@ public final class FailoverCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--fault late-fsync needs " + Prerequisite.STRACE.text());
         if (sendPauseMillis < 0 || clientsPauseMillis < 0 || pauseSeconds < 1 || observeSeconds < 1)
             throw new IllegalArgumentException(
-                    "--send-pause and --clients-pause must be at least 0, --pause-seconds and" + " --observe-seconds at least 1");
+                    "--send-pause and --clients-pause must be at least 0," + " --pause-seconds and --observe-seconds at least 1");
         if (!fault.settings().isEmpty() && nodes != 3)
             throw new IllegalArgumentException("--fault " + fault + " needs --nodes 3");
         if (restart && fault != FailoverFault.KILL)

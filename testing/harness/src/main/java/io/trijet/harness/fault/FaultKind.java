@@ -17,7 +17,7 @@ public enum FaultKind {
     BUSY("30 CPU-bound processes compete with the nodes"),
     QUOTA("each node runs 20 ms of every 100 ms, as with a fifth of a core"),
     LITTLE_MEMORY(
-            "memory limited to 1 MiB above its usage: the kernel constantly reclaims pages, or kills" + " it",
+            "memory limited to 1 MiB above its usage: the kernel constantly reclaims pages, or kills it",
             Prerequisite.CGROUP),
     NO_FILES("cannot open any more files or sockets, while extra clients connect"),
     FEW_FILES("limited to 612 open files and sockets, while a thousand extra clients connect"),
@@ -32,7 +32,7 @@ public enum FaultKind {
     LATE("its traffic to the other members is delayed by 100 ms"),
     LAG("each chunk from the other members is delayed by 1 s: a slow follower"),
     LOSS("the connection breaks on 5 % of the chunks that members exchange"),
-    ROT_OLD("one bit flipped in each of three records of each broker name's oldest segment, while it" + " is down"),
+    ROT_OLD("one bit flipped in each of three records of each broker name's oldest segment, while it is down"),
     ROT_NEW("one bit flipped in the middle of each broker name's active segment, while it is down"),
     ROT_LIVE("one bit flipped in each broker name's oldest segment, while it runs"),
     DELETE_SEGMENT("each broker name's oldest segment deleted, while it is down"),

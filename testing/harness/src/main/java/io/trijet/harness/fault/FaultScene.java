@@ -220,7 +220,7 @@ public final class FaultScene implements AutoCloseable {
         var text = new ArrayList<String>();
         for (var node : cluster.plan().nodes()) {
             var account = cluster.replication(node);
-            if (account.isEmpty()) text.add(node.name() + " does not answer");
+            if (account.isEmpty()) text.add(node.name() + " is not responding");
             else
                 for (var group : account.get().groups())
                     text.add(node.name() + " " + group.group() + " " + group.role() + " term " + group.term() + " end "

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// What a fault requires of the machine.
 public enum Prerequisite {
-    STRACE("strace (apt-get install strace), and root or a kernel that allows tracing child" + " processes"),
+    STRACE("strace (apt-get install strace), and root or a kernel that allows tracing child processes"),
     VOLUME("root, mkfs.ext4 (apt-get install e2fsprogs), and a kernel with loop devices"),
     FAKETIME("libfaketime (apt-get install faketime)"),
     CGROUP("root, and the memory controller of cgroup v1 at /sys/fs/cgroup/memory"),

@@ -101,7 +101,7 @@ public final class SmallVolume {
         long bytes = allocated();
         if (bytes > maximumBytes)
             throw new IOException(
-                    directory + " holds " + bytes + " bytes, but at most " + maximumBytes + " can be moved to a small disk: choose a node with less data, or discard all data with" + " ./trijet up --fresh");
+                    directory + " holds " + bytes + " bytes, but at most " + maximumBytes + " can be moved to a small disk: choose a node with less data," + " or discard all data with ./trijet up --fresh");
         try {
             make(bytes + bytes / 8 + ROOM_BYTES);
             Files.move(directory, aside, StandardCopyOption.ATOMIC_MOVE);

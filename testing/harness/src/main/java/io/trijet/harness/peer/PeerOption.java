@@ -14,7 +14,7 @@ public final class PeerOption {
             names = "--peer",
             paramLabel = "PRODUCT",
             description = {
-                "rocketmq: measure Apache RocketMQ in the equivalent mode instead; with --compare," + " alternate its runs with Trijet's and report the ratios. kafka: measure three Apache" + " Kafka nodes, which have only one mode.",
+                "rocketmq: measure Apache RocketMQ in the equivalent mode instead;" + " with --compare, alternate its runs with Trijet's and report the ratios." + " kafka: measure three Apache Kafka nodes, which have only one mode.",
                 "(downloaded once through Maven into ~/.cache/trijet, about 102 and 40 MB)"
             })
     private Optional<String> word = Optional.empty();

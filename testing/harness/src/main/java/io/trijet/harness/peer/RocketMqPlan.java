@@ -193,7 +193,7 @@ public record RocketMqPlan(ClusterMode mode, Flush flush, Path directory, int fi
 
     /// What it is and runs on, in words.
     public static String software() {
-        return PeerProduct.ROCKETMQ.title() + " from Maven, on the same Java: -Xmx" + HEAP_MEBIBYTES + "m for each broker; its name server is a separate process, not included in the CPU" + " figures";
+        return PeerProduct.ROCKETMQ.title() + " from Maven, on the same Java: -Xmx" + HEAP_MEBIBYTES + "m for each broker; its name server is a separate process, not included in the CPU figures";
     }
 
     /// In words, with all that one must know to compare it.

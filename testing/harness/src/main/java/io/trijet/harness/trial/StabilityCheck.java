@@ -27,7 +27,7 @@ record StabilityCheck(TemporaryCluster cluster, SendingApplication producers) {
         double minutes = (System.nanoTime() - from) / (double) TimeUnit.MINUTES.toNanos(1);
         long refused = producers.failedCount() - refusedBefore;
         runLog.note(String.format(
-                "new terms: %d in the first minute, %d in the following %.1f minutes; sends not" + " acknowledged: %d",
+                "new terms: %d in the first minute, %d in the following %.1f minutes; sends not acknowledged: %d",
                 opened - began, changes, minutes, refused));
         var wrong = new ArrayList<String>();
         if (changes > Math.ceil(CHANGES_PER_MINUTE * minutes))

@@ -37,7 +37,7 @@ public final class TopicWorkload {
             founded.add(name);
             return "founded: topic and group " + name;
         } catch (Failure e) {
-            return "not founded: " + e.getMessage();
+            return "not created: " + e.getMessage();
         }
     }
 

@@ -26,7 +26,7 @@ final class ComparisonTableTest {
     void what_was_not_tried_says_so() {
         var fast = Results.speedOnly("async");
         assertThat(cells("write TPS", fast)).containsExactly("12,346");
-        for (var title : List.of("lost", "failover", "switch time", "split brain tried", "lost when the disk dies too"))
+        for (var title : List.of("lost", "failover", "switch time", "split brain tried", "lost when the disk fails too"))
             assertThat(cells(title, fast)).as(title).containsExactly("not tried");
     }
 
@@ -35,7 +35,7 @@ final class ComparisonTableTest {
         var results = new ModeResult[] {Results.automatic("raft"), Results.helped("async"), Results.inVain("single")};
         assertThat(cells("failover", results)).containsExactly("automatic", "manual", "manual");
         assertThat(cells("switch time", results)).containsExactly("312 ms", "not in 10 s", "not in 10 s");
-        assertThat(cells("what the operator did then", results))
+        assertThat(cells("operator action", results))
                 .containsExactly("-", "promoted n1: 85 ms", "started n0 again, in vain");
         assertThat(cells("lost", results)).containsExactly("0", "17", "0");
     }

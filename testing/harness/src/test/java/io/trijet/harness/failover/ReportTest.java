@@ -67,7 +67,7 @@ final class ReportTest {
         assertThat(report.toText())
                 .contains("trial 2 is void: the fault did not bite")
                 .contains("detect")
-                .contains("nothing that was promised was broken");
+                .contains("all guarantees held");
     }
 
     @Test

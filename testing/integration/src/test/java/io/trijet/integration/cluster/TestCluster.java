@@ -245,7 +245,7 @@ public final class TestCluster implements AutoCloseable {
     /// Of each broker name, as a node has it.
     public List<GroupAccount> replications(String name) throws IOException, InterruptedException {
         return cluster.replication(node(name))
-                .orElseThrow(() -> new IOException(name + " does not answer"))
+                .orElseThrow(() -> new IOException(name + " is not responding"))
                 .groups();
     }
 
@@ -267,7 +267,7 @@ public final class TestCluster implements AutoCloseable {
     public Leader leader(String group) throws InterruptedException {
         return cluster.leaders()
                 .await(group, 0, PATIENCE)
-                .orElseThrow(() -> new AssertionError("nobody leads " + group));
+                .orElseThrow(() -> new AssertionError("no leader for " + group));
     }
 
     public Leader awaitLeaderAfter(String group, Leader before) throws InterruptedException {

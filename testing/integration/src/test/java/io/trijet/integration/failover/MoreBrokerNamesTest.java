@@ -93,7 +93,7 @@ final class MoreBrokerNamesTest {
         TestCluster.await("the status of all nodes")
                 .untilAsserted(() -> assertThat(Programs.runHere(new StatusCommand(), "--cluster", file))
                         .containsPattern("BROKER NAME +LEADER +n0 +n1 +n2 +n3 +n4")
-                        .contains("any one node may fail now")
+                        .contains("the cluster can tolerate the failure of any one node")
                         .doesNotContain("not asked", "would stop"));
     }
 

@@ -148,7 +148,7 @@ final class WatchedServerTest {
         ProcessHandle child = awaitChild(-1);
         parent.destroyForcibly();
         awaitEnd(child);
-        assertThat(said()).contains("parent process is gone, stopping", "node stopped drained=true");
+        assertThat(said()).contains("parent process has exited, stopping", "node stopped drained=true");
     }
 
     @Test

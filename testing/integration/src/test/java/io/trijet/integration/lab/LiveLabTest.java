@@ -257,7 +257,7 @@ final class LiveLabTest {
         assertThat(cut.path("faults").path(0).path("kind").asString("")).isEqualTo("isolate");
         assertThat(node(cut, old).path("answers").asBoolean()).isTrue();
         assertThat(cut.path("lastFailover").path("cause").asString(""))
-                .isEqualTo(old + " is cut off from the other members");
+                .isEqualTo(old + " is isolated from the other members");
         awaitClientsRefusedBy(old);
         var sent = curl.level14("sendMessage?count=100");
         assertThat(sent.path("acknowledged").asLong()).as(sent.toString()).isEqualTo(100);

@@ -84,7 +84,7 @@ final class ApplyTest {
             var less = "topics: { orders: { queues: 9 } }";
             assertThat(apply(less, "--prune"))
                     .startsWith(ExitCode.REFUSED + "\n")
-                    .contains("- topic audit", "--yes does it; nothing was changed");
+                    .contains("- topic audit", "confirm with --yes; nothing was changed");
             assertThat(apply(less, "--dry-run"))
                     .contains("~ topic orders: queues 8 -> 9")
                     .doesNotContain("audit");

@@ -91,7 +91,7 @@ final class OnCallTest {
         assertThat(blocks).extracting(List::size).containsExactly(1, 2, 5, 4, 2);
         typeUntil(
                 blocks.get(0).getFirst(),
-                night.dead + " does not answer",
+                night.dead + " is not responding",
                 "leads broker-b in term",
                 "topic orders created or changed \\(by a client at",
                 "Z +[1-9][0-9.]* +[1-9][0-9.]* +[0-9.]+ +[0-9.]+ +[1-9]");

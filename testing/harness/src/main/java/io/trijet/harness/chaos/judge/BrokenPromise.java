@@ -4,7 +4,7 @@ package io.trijet.harness.chaos.judge;
 /// The kinds of guarantee violations, each counted separately. `docs/chaos.md` lists them in the same order.
 public enum BrokenPromise {
     HOLES("offsets missing in a queue, or out of order"),
-    DIFFERENT("offsets at which two replicas hold different messages, or logs that are not" + " byte-identical"),
+    DIFFERENT("offsets at which two replicas hold different messages, or logs that are not byte-identical"),
     LOST("acknowledged, but missing from a replica"),
     MISPLACED("acknowledged, but stored at a different offset than the producer was given"),
     FOUNDED_AND_GONE("topics and groups whose creation was acknowledged, but that do not exist"),
